@@ -165,7 +165,12 @@ public sealed class HolderFindingTests
             new Dictionary<string, string> { ["build_property.MemTraceFollowReferences"] = "true" }
         );
 
-        var below = await AllAnalyzers.RunAsync(feature, new([]));
+        // Without the setting, a project with references to compilations is taken to be in an editor.
+        var stays = new TestOptions(
+            new Dictionary<string, string> { ["build_property.MemTraceFollowReferences"] = "false" }
+        );
+
+        var below = await AllAnalyzers.RunAsync(feature, new([], stays));
         var above = await AllAnalyzers.RunAsync(Project("Host", "", core, feature), new([], follows));
 
         Assert.Equal(

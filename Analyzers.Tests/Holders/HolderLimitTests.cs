@@ -121,8 +121,8 @@ public sealed class HolderLimitTests
     }
 
     [Theory]
-    [InlineData(WorkList.MaxCalls, "nothing counts them")]
-    [InlineData(WorkList.MaxCalls + 1, "they pass through more than 12 calls")]
+    [InlineData(StepQueue.MaxCalls, "nothing counts them")]
+    [InlineData(StepQueue.MaxCalls + 1, "they pass through more than 12 calls")]
     public void LongChainOfCalls_IsNeverSilent(int calls, string reason)
     {
         var relays = Enumerable
@@ -192,8 +192,8 @@ public sealed class HolderLimitTests
             $$"""
             public void First() => Pass0(cache.Get(1).Data); {{expected}}
             {{suppression}} public void Second() => Pass0(cache.Get(2).Data);
-            {{Repeat(WorkList.MaxCalls, call => $"void Pass{call}(byte[] data) => Pass{call + 1}(data);")}}
-            void Pass{{WorkList.MaxCalls}}(byte[] data) { }
+            {{Repeat(StepQueue.MaxCalls, call => $"void Pass{call}(byte[] data) => Pass{call + 1}(data);")}}
+            void Pass{{StepQueue.MaxCalls}}(byte[] data) { }
             """
         );
 

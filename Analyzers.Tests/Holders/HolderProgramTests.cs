@@ -9,8 +9,9 @@ public sealed class HolderProgramTests
 {
     private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Holders", "Programs");
 
-    private static readonly Dictionary<string, StoredProgram> Programs = Directory
+    internal static readonly Dictionary<string, StoredProgram> Programs = Directory
         .GetFiles(Folder)
+        .Order(StringComparer.Ordinal)
         .SelectMany(path => StoredProgram.Read(path, Folder))
         .ToDictionary(program => program.Name);
 

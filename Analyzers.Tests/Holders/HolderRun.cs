@@ -50,6 +50,10 @@ internal static class HolderRun
         return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
     }
 
+    /// <summary>The worst state of a holder in some classes beside <see cref="Cache"/>. Minor if there is no holder.</summary>
+    public static HolderState WorstStateIn(string classes) =>
+        In(Project("App", Cache + classes)).Select(holder => holder.State).DefaultIfEmpty(HolderState.Minor).Max();
+
     /// <summary>Runs all rules on the members of a class that has a <c>cache</c>, and compares the findings with the comments.</summary>
     public static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -34,6 +35,13 @@ public class InvarianceTests
     [Fact]
     public Task A_helper_may_be_private_or_internal() =>
         AssertSameVerdictsAsync((root, _) => ProgramVariants.WithInternalHelpers(root));
+
+    [Fact]
+    public Task The_order_of_branches_changes_no_holder() =>
+        AssertSameVerdictsAsync(
+            (root, _) => ProgramVariants.WithInvertedBranches(root),
+            HolderProgramTests.Programs.Values
+        );
 
     [Fact]
     public Task A_new_caller_takes_no_warning_away() => AssertKeepsWarningsAsync(UnrelatedCode.WithCallers);
@@ -82,11 +90,20 @@ public class InvarianceTests
 
     private static async Task AssertSameVerdictsAsync(Func<SyntaxNode, Random, SyntaxNode[]> rewrite)
     {
+        await AssertSameVerdictsAsync(rewrite, StoredProgram.All);
+        await AssertSameVerdictsAsync(rewrite, HolderProgramTests.Programs.Values);
+    }
+
+    private static async Task AssertSameVerdictsAsync(
+        Func<SyntaxNode, Random, SyntaxNode[]> rewrite,
+        IEnumerable<StoredProgram> programs
+    )
+    {
         var random = new Random(Seed);
 
         // An annotation line names members, so its program cannot be renamed.
-        var rewritten = StoredProgram
-            .All.Where(program => program.Annotations.Count == 0)
+        var rewritten = programs
+            .Where(program => program.Annotations.Count == 0)
             .OrderBy(_ => random.Next())
             .Select(program => (Program: program, Root: WithPositions(program.Source)))
             .Select(original => (original.Program, original.Root, Files: rewrite(original.Root, random)))

@@ -79,6 +79,24 @@ internal static class ProgramVariants
             ];
     }
 
+    /// <summary><c>if (c) A else B</c> becomes <c>if (!(c)) { B } else { A }</c>, also without an <c>else</c>.</summary>
+    public static SyntaxNode[] WithInvertedBranches(SyntaxNode root) =>
+        [
+            root.ReplaceNodes(root.DescendantNodes().OfType<IfStatementSyntax>(), (_, choice) =>
+                choice
+                    .WithCondition(
+                        SyntaxFactory.PrefixUnaryExpression(
+                            SyntaxKind.LogicalNotExpression,
+                            SyntaxFactory.ParenthesizedExpression(choice.Condition)
+                        )
+                    )
+                    .WithStatement(
+                        choice.Else is { } other ? SyntaxFactory.Block(other.Statement) : SyntaxFactory.Block()
+                    )
+                    .WithElse(SyntaxFactory.ElseClause(SyntaxFactory.Block(choice.Statement)))
+            ),
+        ];
+
     /// <summary>Makes the private methods internal, if they are called and not used as delegates.</summary>
     public static SyntaxNode[] WithInternalHelpers(SyntaxNode root)
     {

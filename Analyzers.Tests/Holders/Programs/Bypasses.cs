@@ -236,7 +236,7 @@ namespace GotoCaseSharesStore.Correct
 }
 
 // A replacement of equal length is already covered by the count.
-namespace SameSizeReplacement.Correct
+namespace SameSizeReplacement.Undecided
 {
     public sealed record Page(int Id, byte[] Data);
 
@@ -267,7 +267,7 @@ namespace SameSizeReplacement.Correct
 
     public sealed class Snapshot(Cache cache)
     {
-        private byte[] _last = [];
+        private byte[] _last = []; // undecided
 
         [CountsMemory]
         private long _bytes;

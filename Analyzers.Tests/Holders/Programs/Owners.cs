@@ -87,7 +87,7 @@ namespace SnapshotInAnEntryIsNotCounted.Faulty
 }
 
 // A second field for the same channel, and a snapshot on its way to a file, need no count of their own.
-namespace CountedChannelHasASecondName.Correct
+namespace CountedChannelHasASecondName.Undecided
 {
     public sealed record Page(byte[] Data);
 
@@ -115,7 +115,7 @@ namespace CountedChannelHasASecondName.Correct
         public async Task SaveAsync(TextWriter file)
         {
             byte[] next = await _channel.Reader.ReadAsync();
-            await file.WriteAsync(Convert.ToBase64String(next));
+            await file.WriteAsync(Convert.ToBase64String(next)); // undecided
             trace.Subtract(next.Length);
         }
     }

@@ -29,7 +29,7 @@ namespace ArgumentAwaitsUploadFirst.Correct
     }
 }
 
-namespace AssignedRacerIsJoined.Undecided
+namespace AssignedRacerIsJoined.Correct
 {
     public sealed record Page(string Key, byte[] Data);
 
@@ -48,7 +48,7 @@ namespace AssignedRacerIsJoined.Undecided
                 return;
             using var held = room;
             Task write;
-            await Task.WhenAny(write = peer.WriteAsync(copy).AsTask(), Task.Delay(100)); // undecided
+            await Task.WhenAny(write = peer.WriteAsync(copy).AsTask(), Task.Delay(100));
             await write;
         }
     }

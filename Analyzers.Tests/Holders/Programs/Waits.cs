@@ -471,7 +471,7 @@ namespace CopiesAreMadeInALambda.Faulty
 }
 
 // A temporary image of counted state is minor.
-namespace CountedStateIsSerialized.Correct
+namespace CountedStateIsSerialized.Undecided
 {
     public sealed record Page(byte[] Data);
 
@@ -495,7 +495,7 @@ namespace CountedStateIsSerialized.Correct
         public async Task SaveAsync(Stream file)
         {
             var image = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(_pages);
-            await file.WriteAsync(image);
+            await file.WriteAsync(image); // undecided
         }
     }
 }

@@ -56,6 +56,24 @@ public sealed class MapBuilderTests
     }
 
     [Fact]
+    public void HoldersThatCanGrow_ComeFirst()
+    {
+        const string Reader = """
+            public class Reader(ICache cache)
+            {
+                Page? _current;
+                readonly List<Page> _history = [];
+                void Seek() => _current = cache.Get(1);
+                void Note() => _history.Add(cache.Get(2));
+            }
+            """;
+
+        var holders = MapOf(Load(HolderRun.Cache + Reader)).Caches.Single().Holders;
+
+        Assert.Equal(["Reader._history", "Reader._current"], holders.Select(holder => holder.Name));
+    }
+
+    [Fact]
     public void WithoutAnnotations_ItUsesTheProposedLines_AndSaysSo()
     {
         var core = Load(PageCache, "Core");

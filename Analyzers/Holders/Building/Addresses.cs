@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -21,7 +20,7 @@ internal sealed class Addresses(MemberBuilder member, GraphWriter writer)
             argument => argument.Parameter?.Name,
             argument => BufferAt(argument.Value)
         );
-        var extent = Extents.OfCall(call.TargetMethod, call.Arguments);
+        var extent = member.Extents.OfCall(call.TargetMethod, call.Arguments);
         if (values["destination"].FirstOrDefault() is not { } destination)
             return writer.Link(
                 values.FirstOrDefault()?.First(),

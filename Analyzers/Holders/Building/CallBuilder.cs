@@ -1,14 +1,13 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
-/// <summary>Builds calls, with their contracts and their tasks. The solver finds the targets when payload arrives.</summary>
+/// <summary>Builds calls, with their contracts. The solver finds the targets when payload arrives.</summary>
 internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
 {
     public Node? Invoke(IInvocationOperation call)
@@ -16,6 +15,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         // Interlocked.Add(ref _bytes, copy.Length)
         if (
             call.Arguments is [{ Parameter.RefKind: RefKind.Ref } place, var amount, ..]
+            && !writer.Graph.Shapes.HasSource(call.TargetMethod)
             && member.Places.CounterAt(place.Value) is { } counter
         )
         {
@@ -80,7 +80,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         writer.Link(array, member.Evaluate(length), EdgeKind.Measure);
         writer.NoteLength(length);
         if (array?.Shape.IsBuffer == true)
-            array.Allocation = Extents.OfBuffer(length);
+            array.Allocation = member.Extents.OfBuffer(length);
         return array;
     }
 
@@ -111,13 +111,14 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         foreach (var argument in arguments.Where(one => one.Parameter!.RefKind != RefKind.Out))
         {
             call.Arguments[argument.Parameter!.Ordinal + 1] = member.Evaluate(argument.Value);
-            call.Constants[argument.Parameter.Ordinal] = argument.Value.ConstantValue.Value;
+            call.Flags[argument.Parameter.Ordinal] = argument.Value.ConstantValue.Value as bool?;
+            call.IsSmall[argument.Parameter.Ordinal] = member.Extents.IsSmall(argument.Value);
         }
 
         var isLibrary = !writer.Graph.Shapes.HasSource(call.Method);
         if (isLibrary)
             writer.NoteLength(arguments.Find(Extents.IsLength)?.Value);
-        Finish(call, isLibrary ? Extents.OfCall(call.Method, arguments) : Extent.Whole);
+        Finish(call, isLibrary ? member.Extents.OfCall(call.Method, arguments) : Extent.Whole);
         if (
             isLibrary
             && arguments.Find(Extents.IsLength) is { } length
@@ -129,7 +130,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             // A pool other than the shared one may count what it rents out.
             var isOwnPool = call.Arguments[0] is { ResultOf: null };
             if (call.Method.HasTag("allocates"))
-                buffer.Allocation = isOwnPool ? Allocation.Fixed : Extents.OfBuffer(length.Value);
+                buffer.Allocation = isOwnPool ? Allocation.Fixed : member.Extents.OfBuffer(length.Value);
         }
 
         foreach (var argument in arguments.Where(one => one.Parameter!.RefKind is RefKind.Out or RefKind.Ref))
@@ -137,28 +138,12 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             // The callee may leave a ref variable as it is.
             var port = argument.Parameter!.Ordinal + 1;
             var isReplaced = call.Results[port]?.Allocation == Allocation.New;
-            var unchanged = isReplaced || Variables.NamedBy(argument.Value) is null ? null : call.Arguments[port];
-            member.Places.Assign(
-                argument.Value,
-                writer.Link(
-                    unchanged,
-                    call.Results[port],
-                    isPossible: unchanged is not null && IsAlwaysAssigned(argument.Parameter)
-                )
-            );
+            var unchanged = isReplaced || Definitions.VariableOf(argument.Value) is null ? null : call.Arguments[port];
+            member.Places.Assign(argument.Value, writer.Link(unchanged, call.Results[port]));
         }
 
         return call.ValueAt(0);
     }
-
-    private static bool IsAlwaysAssigned(IParameterSymbol parameter) =>
-        parameter
-            .ContainingSymbol.DeclaringSyntaxReferences.SelectMany(callee =>
-                Locals.NamesIn(callee.GetSyntax(), parameter.Name)
-            )
-            .Any(use =>
-                use.Parent is AssignmentExpressionSyntax set && set.Left == use && StatementOrder.IsUnconditional(set)
-            );
 
     private void Finish(FlowCall call, Extent extent)
     {
@@ -166,7 +151,7 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
             return;
         writer.Graph.Register(call);
         var isDescribed = ApplyContract(call);
-        HoldDuringTask(call);
+        member.Tasks.HoldArguments(call);
         if (call.Method.IsDisposal())
             writer.Link(call.Arguments[0], writer.Sink(SinkKind.Dispose));
 
@@ -222,58 +207,10 @@ internal sealed class CallBuilder(MemberBuilder member, GraphWriter writer)
         return isDescribed;
     }
 
-    /// <summary>A task has the arguments of its call until it ends. A method that only returns another's task is followed.</summary>
-    private void HoldDuringTask(FlowCall call)
-    {
-        var method = call.Method;
-        var isLibrary = !writer.Graph.Shapes.HasSource(method);
-        var startsWork =
-            (method is { IsAsync: true, ReturnsVoid: true } && !MemberBuilder.IsHiddenTask(method))
-            || (isLibrary && method.HasTag("starts"));
-        var mayRun =
-            method.IsAsync
-            || method.IsAbstract
-            || method.MethodKind == MethodKind.DelegateInvoke
-            || (isLibrary && !method.HasTag("completed"));
-        if (!startsWork && !(mayRun && method.ReturnType.IsTask()))
-            return;
-
-        if (isLibrary && method.HasTag("races"))
-            DropUnnamedTasks(call);
-
-        var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];
-
-        // A receiver that is this object, or that is in a field, stays alive without the task.
-        var keepsReceiver =
-            call.Arguments[0]
-                ?.Origins()
-                .All(origin => origin != writer.This && !origin.In.Exists(edge => edge.Kind == EdgeKind.Load)) == true;
-        foreach (var argument in call.Arguments.Skip(keepsReceiver ? 0 : 1))
-        {
-            // Task.WhenAll(reads) keeps what those tasks keep. Their results do not exist yet.
-            var isTask = argument?.Shape.Layers.Any(layer => layer.Type.IsTask()) == true;
-            writer.Link(
-                isTask ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Captured) : argument,
-                task,
-                EdgeKind.Capture
-            );
-        }
-
-        if (method.IsNested())
-            writer.Link(member.CapturesOf(method), task, EdgeKind.Capture);
-    }
-
-    /// <summary><c>await Task.WhenAny(SendAsync(copy), timeout);</c>: no variable has the send, so nothing can wait for it later.</summary>
-    private void DropUnnamedTasks(FlowCall race)
-    {
-        foreach (var task in race.Arguments.Where(argument => argument?.ResultOf is not null))
-            member.Statements.Drop(task);
-    }
-
     private void InvokeDelegate(FlowCall call)
     {
         for (var port = 1; port < call.Arguments.Length; port++)
-            writer.Link(call.Arguments[port], call.Arguments[0], EdgeKind.Invoke, Slot.At(port));
-        writer.Link(call.Arguments[0], call.Results[0], EdgeKind.Load, Slot.Returned);
+            writer.Link(call.Arguments[port], call.Arguments[0], EdgeKind.Invoke, AccessSlot.At(port));
+        writer.Link(call.Arguments[0], call.Results[0], EdgeKind.Load, AccessSlot.Returned);
     }
 }

@@ -16,11 +16,11 @@ internal sealed class Dispatch(FlowGraph graph)
     /// </summary>
     public static bool IsCallback(IMethodSymbol method) =>
         method is { ContainingType.TypeKind: TypeKind.Interface, Parameters.IsEmpty: false }
-        && Shape.ElementOf(method.ContainingType) is null
+        && ValueShape.ElementOf(method.ContainingType) is null
         && !method.HasTag("consumes");
 
     public static bool MayHaveEqualArguments(ITypeSymbol one, ITypeSymbol other) =>
-        Shape.ArgumentsOf(one).Zip(Shape.ArgumentsOf(other), MayBeEqual).All(fits => fits);
+        ValueShape.ArgumentsOf(one).Zip(ValueShape.ArgumentsOf(other), MayBeEqual).All(fits => fits);
 
     public IMethodSymbol[] TargetsOf(FlowCall call) =>
         _targets.GetOrCompute(call, _ =>
@@ -71,7 +71,7 @@ internal sealed class Dispatch(FlowGraph graph)
     private static bool IsGenericDecorator(IMethodSymbol implementation, IMethodSymbol method) =>
         implementation.ContainingType.AllInterfaces.Any(parent =>
             SymbolFacts.Same(parent, method.ContainingType)
-            && parent.TypeArguments.SelectMany(Shape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any()
+            && parent.TypeArguments.SelectMany(ValueShape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any()
         );
 
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>

@@ -11,7 +11,11 @@ internal static class ElementCopies
     public static void Add(GraphWriter writer, Node? element, Node destination, EdgeKind kind = EdgeKind.Fill)
     {
         // A lambda may be the body of a loop, as in 'Parallel.For'.
-        var loop = writer.Syntax.Ancestors().FirstOrDefault(StatementOrder.IsLoop);
+        var loop = writer
+            .Syntax.Ancestors()
+            .FirstOrDefault(outer =>
+                outer is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax
+            );
         if (element is null || (loop is null && !writer.Function.IsLambda))
             return;
         foreach (var decoded in loop is null ? [] : DecodedInto(destination, element))

@@ -74,10 +74,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IConversionOperation conversion => Convert(conversion),
             IAwaitOperation wait => Await(wait),
             IConditionalOperation choice => Conditional(choice),
-            ICoalesceOperation either => writer.LinkAll(
-                [member.Evaluate(either.Value), Optional(either.WhenNull)],
-                writer.Value(either.Type)
-            ),
+            ICoalesceOperation either => Choose(writer.Value(either.Type), either.Value, either.WhenNull),
             ISwitchExpressionOperation choice => Switch(choice),
             IIsPatternOperation test => member.Places.Match(test.Pattern, member.Evaluate(test.Value)),
             IIncrementOrDecrementOperation step when member.Places.CounterAt(step.Target) is { } counter => writer.Sink(
@@ -141,7 +138,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         while (chain.Peek().LeftOperand is IBinaryOperation inner)
             chain.Push(inner);
         return chain.Aggregate(member.Evaluate(chain.Peek().LeftOperand), (left, binary) =>
-            Combine(binary.OperatorKind, binary.OperatorMethod, left, Optional(binary.RightOperand), binary)
+            Combine(binary.OperatorKind, binary.OperatorMethod, left, member.Evaluate(binary.RightOperand), binary)
         );
     }
 
@@ -170,25 +167,18 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             _ => text.ChildOperations.SelectMany(HolesOf),
         };
 
-    /// <summary>Builds an operand that may be skipped.</summary>
-    private Node? Optional(IOperation operand)
+    /// <summary>The edge of an alternative stands for that alternative alone, so that a chain shows which branch it takes.</summary>
+    private Node? Choose(Node? result, params IOperation?[] alternatives)
     {
-        var skipped = member.Variables.Reaching;
-        var value = member.Evaluate(operand);
-        member.Variables.Join(skipped);
-        return value;
+        foreach (var alternative in alternatives.OfType<IOperation>())
+            writer.At(writer.Function, alternative.Syntax, () => writer.Link(member.Evaluate(alternative), result));
+        return result;
     }
 
     private Node? Conditional(IConditionalOperation choice)
     {
         member.Evaluate(choice.Condition);
-        var start = member.Variables.Reaching;
-        var whenTrue = member.Evaluate(choice.WhenTrue);
-        var afterTrue = member.Variables.Reaching;
-        member.Variables.Reaching = start;
-        var whenFalse = member.Evaluate(choice.WhenFalse);
-        member.Variables.Join(afterTrue);
-        return writer.LinkAll([whenTrue, whenFalse], writer.Value(choice.Type));
+        return Choose(writer.Value(choice.Type), choice.WhenTrue, choice.WhenFalse);
     }
 
     private Node? Switch(ISwitchExpressionOperation choice)
@@ -198,7 +188,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         {
             member.Places.Match(arm.Pattern, value);
             member.Evaluate(arm.Guard);
-            writer.Link(Optional(arm.Value), result);
+            Choose(result, arm.Value);
         }
 
         return result;
@@ -207,7 +197,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     private Node? ConditionalAccess(IConditionalAccessOperation access)
     {
         (var outer, _tested) = (_tested, member.Evaluate(access.Operation));
-        var value = Optional(access.WhenNotNull);
+        var value = member.Evaluate(access.WhenNotNull);
         _tested = outer;
         return value;
     }
@@ -230,7 +220,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 .Select(one => one.Target)
                 .OfType<IMemberReferenceOperation>()
         )
-            kept = writer.Link(kept, writer.Value(with.Type), EdgeKind.Collect, Slot.Of(replaced.Member));
+            kept = writer.Link(kept, writer.Value(with.Type), EdgeKind.Collect, AccessSlot.Of(replaced.Member));
         return Initialize(writer.Link(kept, New(with), EdgeKind.Collect), with.Initializer);
     }
 
@@ -245,7 +235,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     {
         var created = New(tuple);
         for (var position = 0; position < tuple.Elements.Length; position++)
-            writer.Link(member.Evaluate(tuple.Elements[position]), created, EdgeKind.Wrap, Slot.At(position));
+            writer.Link(member.Evaluate(tuple.Elements[position]), created, EdgeKind.Wrap, AccessSlot.At(position));
         return created;
     }
 
@@ -263,7 +253,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     private Node? Await(IAwaitOperation wait)
     {
         var task = member.Evaluate(wait.Operation);
-        member.Statements.Suspend(task);
+        member.Statements.Suspend(wait, task);
         return writer.Link(task, writer.Value(wait.Type), EdgeKind.Await);
     }
 }

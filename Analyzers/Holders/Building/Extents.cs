@@ -1,12 +1,16 @@
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Ir;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
 /// <summary>Reads from a start and a length how much of a buffer they select.</summary>
-internal static class Extents
+internal sealed class Extents(GraphWriter writer)
 {
+    private ExpressionReader Code => writer.Member.Code;
+
     /// <summary>The .NET libraries name these parameters alike.</summary>
     public static bool IsLength(IArgumentOperation argument) =>
         argument.Parameter
@@ -23,35 +27,40 @@ internal static class Extents
             }
         && (argument.Parameter.ContainingSymbol as IMethodSymbol)?.HasTag("drops") != true;
 
-    public static Extent OfCall(IMethodSymbol method, IReadOnlyList<IArgumentOperation> arguments)
+    public Extent OfCall(IMethodSymbol method, IReadOnlyList<IArgumentOperation> arguments)
     {
         var buffer = arguments is [var first, ..]
             ? (first.Parent as IInvocationOperation)?.Instance ?? first.Value
             : null;
-        if (arguments.FirstOrDefault(argument => argument.Value is IRangeOperation) is { } range)
+        if (arguments.FirstOrDefault(argument => Code.Resolve(argument.Value) is IRangeOperation) is { } range)
             return OfRange(buffer, range.Value);
         var start = arguments.FirstOrDefault(IsStart)?.Value;
         return arguments.FirstOrDefault(IsLength)?.Value is { } length
                 ? OrPiece(
-                    new SliceLength(buffer).Between(null, length),
+                    new SliceLength(writer.Function, buffer).Between(null, length),
                     method.HasTag("advances") || SkipsBytes(start),
                     length
                 )
             : start is null ? Extent.Whole
-            : new SliceLength(buffer).Between(start, null);
+            : new SliceLength(writer.Function, buffer).Between(start, null);
     }
 
-    public static Extent OfRange(IOperation? buffer, IOperation selector) =>
-        selector is IRangeOperation { LeftOperand: var start, RightOperand: var end }
+    public Extent OfRange(IOperation? buffer, IOperation selector) =>
+        Code.Resolve(selector) is IRangeOperation { LeftOperand: var start, RightOperand: var end }
             ? OrPiece(
-                new SliceLength(buffer).Between(start, end),
+                new SliceLength(writer.Function, buffer).Between(start, end),
                 SkipsBytes(start),
                 end is IUnaryOperation ? null : end
             )
             : Extent.Whole;
 
-    public static Allocation OfBuffer(IOperation? length) =>
-        new SliceLength(null).Between(null, length) switch
+    /// <summary>Whether an argument is a length or a range of a few elements.</summary>
+    public bool IsSmall(IOperation argument) =>
+        Code.Resolve(argument).ConstantValue.Value is > 0 and <= Constants.MaxSmallLength
+        || OfRange(null, argument) == Extent.Small;
+
+    public Allocation OfBuffer(IOperation? length) =>
+        new SliceLength(writer.Function, null).Between(null, length) switch
         {
             Extent.Small => Allocation.Small,
             Extent.Limited => Allocation.Limited,
@@ -61,10 +70,10 @@ internal static class Extents
     private static bool IsStart(IArgumentOperation argument) =>
         argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset";
 
-    private static bool SkipsBytes(IOperation? start) =>
+    private bool SkipsBytes(IOperation? start) =>
         ExpressionBuilder.WithoutConversions(start) is { ConstantValue.Value: not 0 };
 
-    private static Extent OrPiece(Extent known, bool skipsBytes, IOperation? end)
+    private Extent OrPiece(Extent known, bool skipsBytes, IOperation? end)
     {
         // Slice(entry.Offset, entry.Length) selects all that the entry has.
         var isStoredEnd = end

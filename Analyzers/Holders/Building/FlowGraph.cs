@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
@@ -13,7 +14,7 @@ internal sealed class FlowGraph
     private readonly Dictionary<ISymbol, List<FlowCall>> _callsByName = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, List<FlowCall>> _callers = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<IMethodSymbol, IMethodSymbol[]> _names = new(SymbolEqualityComparer.Default);
-    private readonly Dictionary<Slot, List<Edge>> _fieldEdges = [];
+    private readonly Dictionary<AccessSlot, List<Edge>> _fieldEdges = [];
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
     private readonly HashSet<ISymbol> _searchedForWrites = new(SymbolEqualityComparer.Default);
@@ -133,8 +134,29 @@ internal sealed class FlowGraph
                 .OfType<Node>()
             : [];
 
+    /// <summary>Whether an edge takes a <c>ref</c> argument past a call that always assigns it. This binds the callee.</summary>
+    public bool SkipsAssignment(Edge edge)
+    {
+        if (edge.To.ResultOf is not (var call, > 0 and var port) || call.Arguments[port] != edge.From)
+            return false;
+
+        return Dispatch
+            .TargetsOf(call)
+            .Select(FunctionOf)
+            .Any(callee =>
+                callee
+                    .AnyOf(
+                        callee
+                            .Code.Definitions.Of(callee.Symbol.Parameters[port - 1])
+                            .Select(one => (one.Writer as IAssignmentOperation)?.Syntax)
+                            .OfType<SyntaxNode>()
+                    )
+                    .AlwaysRuns()
+            );
+    }
+
     /// <summary>All loads of a field, or all writes. Only constructors write a read-only field.</summary>
-    public List<Edge> UsesOf(Slot field, EdgeKind kind)
+    public List<Edge> UsesOf(AccessSlot field, EdgeKind kind)
     {
         if (kind == EdgeKind.Write && field.IsReadOnly)
             field
@@ -147,7 +169,7 @@ internal sealed class FlowGraph
     }
 
     /// <summary>All that is assigned to a field, or added to its collection.</summary>
-    public IEnumerable<Node> ValuesOf(Slot field)
+    public IEnumerable<Node> ValuesOf(AccessSlot field)
     {
         var reads = Shapes.Of(field.Type!).Kind is ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Delegate
             ? []

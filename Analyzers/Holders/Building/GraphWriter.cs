@@ -34,7 +34,7 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         Node? from,
         Node? to,
         EdgeKind kind = EdgeKind.Move,
-        Slot? slot = null,
+        AccessSlot? slot = null,
         Extent extent = Extent.Whole,
         bool isPossible = false,
         long? factor = null
@@ -56,6 +56,15 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         return to;
     }
 
+    /// <summary>Adds nodes and edges that stand for other code than the current.</summary>
+    public void At(FlowFunction function, SyntaxNode syntax, Action add)
+    {
+        var current = (Function, Syntax);
+        (Function, Syntax) = (function, syntax);
+        add();
+        (Function, Syntax) = current;
+    }
+
     public Node? LinkAll(IEnumerable<Node?> sources, Node? to, EdgeKind kind = EdgeKind.Move)
     {
         foreach (var from in sources)
@@ -63,7 +72,7 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
         return to;
     }
 
-    public Node? Load(Node? owner, Slot slot, ITypeSymbol? type)
+    public Node? Load(Node? owner, AccessSlot slot, ITypeSymbol? type)
     {
         var value = Link(owner, Value(type), EdgeKind.Load, slot);
 
@@ -74,27 +83,26 @@ internal sealed class GraphWriter(FlowGraph graph, FlowFunction member, SyntaxNo
 
     /// <summary>A write of a constant gets an edge too, because it empties the field.</summary>
     public void Store(Node? value, Node? owner, ISymbol field) =>
-        Link(value ?? Value(Slot.TypeOf(field)), owner, EdgeKind.Write, Slot.Of(field));
+        Link(value ?? Value(AccessSlot.TypeOf(field)), owner, EdgeKind.Write, AccessSlot.Of(field));
 
     /// <summary>The object that has a member which is used without a receiver.</summary>
     public Node? OwnerOf(ISymbol field) => field.IsStatic ? Untyped(Allocation.Static) : This;
 
-    /// <summary>Notes the most elements that the current code selects, if a caller decides that. A loop can take all in small pieces.</summary>
+    /// <summary>Notes the most elements that the current code selects, if a caller decides that. </summary>
     public void NoteLength(IOperation? length)
     {
         if (
-            ExpressionBuilder.WithoutConversions(length)
-                is IParameterReferenceOperation { Parameter: var parameter } read
-            && !Syntax.Ancestors().Any(StatementOrder.IsLoop)
-            && !SliceLength.MayChange(read)
+            length is not null
+            && Function.Code.Resolve(length) is IParameterReferenceOperation { Parameter: var parameter }
+            && !Function.Code.Definitions.MayChange(parameter)
         )
             Function.Lengths[Syntax] = parameter;
     }
 
-    public Node Sink(SinkKind kind, string? reason = null, ISymbol? counter = null)
+    public Node Sink(SinkKind kind, string? reason = null, ISymbol? counter = null, Node? task = null)
     {
         var node = Untyped();
-        node.Sink = new(kind, Syntax, reason) { Counter = counter };
+        node.Sink = new(kind, Syntax, reason) { Counter = counter, Task = task };
         Function.Sinks.Add(node);
         return node;
     }

@@ -198,7 +198,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
         {
             var kept =
                 argument.Shape.Kind == ShapeKind.Delegate
-                    ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, Slot.Returned)
+                    ? writer.Link(argument, writer.Untyped(), EdgeKind.Load, AccessSlot.Returned)
                     : argument;
             writer.Link(isValue ? writer.Link(kept, writer.Untyped(), EdgeKind.Flatten) : null, Self, EdgeKind.Write);
         }
@@ -213,7 +213,7 @@ internal sealed class LibraryCall(FlowCall call, GraphWriter writer, Extent exte
     }
 
     /// <summary>An object can hold what one of its members can return, and what is inserted into it.</summary>
-    private bool CanHold(Shape receiver, Shape value) =>
+    private bool CanHold(ValueShape receiver, ValueShape value) =>
         (_method.HasTag("inserts") && !_method.IsAbstract)
         || _method.MethodKind == MethodKind.PropertySet
         || (value.Kind == ShapeKind.Bytes && Shapes.Has(receiver, value.Kind, depth: 1));

@@ -26,7 +26,7 @@ internal sealed class LibraryCallbacks(FlowCall call, GraphWriter writer)
         var states = _method.Parameters.Where(IsUntyped).Select(ArgumentFor).ToList();
         var signature = (callback.Shape.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
         foreach (var taken in signature?.Parameters.Where(IsUntyped) ?? [])
-            states.ForEach(state => writer.Link(state, callback, EdgeKind.Invoke, Slot.At(taken.Ordinal + 1)));
+            states.ForEach(state => writer.Link(state, callback, EdgeKind.Invoke, AccessSlot.At(taken.Ordinal + 1)));
 
         var result = call.ValueAt(0);
         if (_method.MethodKind == MethodKind.EventAdd)
@@ -48,9 +48,13 @@ internal sealed class LibraryCallbacks(FlowCall call, GraphWriter writer)
     private void AddPieces(Node callback, Node buffer)
     {
         if (!_method.IsGenericMethod && !_method.ContainingType.IsGenericType)
-            writer.Link(writer.Link(callback, writer.Untyped(), EdgeKind.Load, Slot.Returned), buffer, EdgeKind.Copy);
+            writer.Link(
+                writer.Link(callback, writer.Untyped(), EdgeKind.Load, AccessSlot.Returned),
+                buffer,
+                EdgeKind.Copy
+            );
         var elements = callback.In.Where(edge =>
-            edge.Slot == Slot.Returned && buffer.Shape.Parts.Contains(edge.From.Shape)
+            edge.Slot == AccessSlot.Returned && buffer.Shape.Parts.Contains(edge.From.Shape)
         );
         foreach (var read in elements.SelectMany(returned => ElementCopies.ReadsFor(returned.From)).ToList())
             writer.Link(read.From, buffer, buffer.Shape.IsView ? EdgeKind.View : EdgeKind.Copy, isPossible: true);

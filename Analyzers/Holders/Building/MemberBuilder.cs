@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -15,11 +15,15 @@ internal sealed class MemberBuilder
     /// <summary>For each local function, the node that has what it captures.</summary>
     private readonly Dictionary<ISymbol, Node> _captures = new(SymbolEqualityComparer.Default);
     private readonly Stack<(IMethodSymbol Function, Node Captures)> _closures = [];
+    private readonly Definitions _definitions = new();
 
     public MemberBuilder(GraphWriter writer)
     {
         Writer = writer;
-        Variables = new(writer);
+        writer.Member.Code = new(_definitions, OperationOf);
+        Variables = new(writer, _definitions);
+        Extents = new(writer);
+        Tasks = new(this, writer);
         Statements = new(this, writer, Variables);
         Expressions = new(this, writer);
         Places = new(this, writer);
@@ -36,6 +40,10 @@ internal sealed class MemberBuilder
 
     public CallBuilder Calls { get; }
 
+    public TaskBuilder Tasks { get; }
+
+    public Extents Extents { get; }
+
     /// <summary>What the current function returns.</summary>
     public Node? Result { get; private set; }
 
@@ -51,7 +59,7 @@ internal sealed class MemberBuilder
         var extended = ExtensionBlocks.Receiver(method);
         Writer.Member.Inputs[0] = method.IsStatic ? null : Writer.Value(extended?.Type ?? method.ContainingType);
         if (extended is not null)
-            Variables.Define(extended, Writer.This);
+            Variables.DeclareParameter(extended, Writer.This);
         AddPorts();
 
         // [CountsMemory] long Bytes => _queue.Sum(item => item.Length);
@@ -69,7 +77,8 @@ internal sealed class MemberBuilder
         else if (method is { IsImplicitlyDeclared: true, Name: WellKnownMemberNames.DeconstructMethodName })
             AddDeconstruction(method);
         else if (declaration is not null && !method.IsImplicitlyDeclared)
-            Evaluate(Bind(declaration));
+            BuildBody(Bind(declaration));
+        Tasks.DropLosersOfRaces();
 
         if (IsHiddenTask(method))
             Writer.LinkAll(Writer.Member.Inputs.Skip(1), Writer.Sink(SinkKind.Task), EdgeKind.Capture);
@@ -89,9 +98,9 @@ internal sealed class MemberBuilder
     }
 
     /// <summary>Reads a variable. Each closure between here and its declaration keeps it alive.</summary>
-    public Node? Read(ISymbol variable)
+    public Node? Read(ISymbol variable, IOperation? place = null)
     {
-        var value = Variables.Read(variable);
+        var value = Variables.Read(variable, place);
         foreach (var closure in _closures.TakeWhile(one => !SymbolFacts.Same(one.Function, variable.ContainingSymbol)))
             Writer.Link(value, closure.Captures, EdgeKind.Capture);
         return value;
@@ -101,7 +110,7 @@ internal sealed class MemberBuilder
         _captures.GetOrCompute(localFunction.OriginalDefinition, _ => Writer.Untyped());
 
     public void LocalFunction(ILocalFunctionOperation local) =>
-        BuildClosure(Writer.Graph.Declare(local.Symbol), CapturesOf(local.Symbol), () => Evaluate(local.Body));
+        BuildClosure(Writer.Graph.Declare(local.Symbol), CapturesOf(local.Symbol), () => BuildBody(local.Body));
 
     /// <summary>Creates a delegate. A method group is the lambda that calls it.</summary>
     public Node Delegate(IOperation target, ITypeSymbol? type)
@@ -109,7 +118,7 @@ internal sealed class MemberBuilder
         var created = Writer.Value(type) ?? Writer.Untyped();
         if (target is IAnonymousFunctionOperation lambda)
         {
-            BuildLambda(lambda.Symbol, created, () => Evaluate(lambda.Body));
+            BuildLambda(lambda.Symbol, created, () => BuildBody(lambda.Body));
         }
         else if (
             target is IMethodReferenceOperation group
@@ -142,19 +151,19 @@ internal sealed class MemberBuilder
     private void BuildLambda(IMethodSymbol signature, Node created, Action body)
     {
         created.Lambda = new(signature, Writer.Member.Project) { Delegate = created };
-        Writer.Link(BuildClosure(created.Lambda, created, body), created, EdgeKind.Wrap, Slot.Returned);
+        Writer.Link(BuildClosure(created.Lambda, created, body), created, EdgeKind.Wrap, AccessSlot.Returned);
     }
 
     private Node? BuildClosure(FlowFunction closure, Node captures, Action body)
     {
-        var outer = (Writer.Function, Variables.Reaching, Result);
-        (Writer.Function, Variables.Reaching) = (closure, Variables.None);
+        var outer = (Writer.Function, Result);
+        (Writer.Function, closure.Code) = (closure, Writer.Member.Code);
         _closures.Push((closure.Symbol, captures));
         AddPorts();
         body();
         var result = Result;
         _closures.Pop();
-        (Writer.Function, Variables.Reaching, Result) = outer;
+        (Writer.Function, Result) = outer;
         return result;
     }
 
@@ -166,22 +175,28 @@ internal sealed class MemberBuilder
         foreach (var parameter in function.Symbol.Parameters)
         {
             var port = parameter.Ordinal + 1;
-            Variables.Define(
-                parameter,
-                function.Inputs[port] = parameter.RefKind == RefKind.Out ? null : Writer.Value(parameter.Type)
-            );
+            function.Inputs[port] = parameter.RefKind == RefKind.Out ? null : Writer.Value(parameter.Type);
             if (parameter.RefKind is RefKind.Out or RefKind.Ref && !function.IsLambda)
-                Variables.Collect(parameter, function.Outputs[port] = Writer.Value(parameter.Type));
+                function.Outputs[port] = Writer.Value(parameter.Type);
+            Variables.DeclareParameter(parameter, function.Inputs[port], function.Outputs[port]);
         }
     }
 
+    private void BuildBody(IOperation? body)
+    {
+        if (body is not null)
+            Writer.Function.Control = _definitions.FlowOf(body);
+        Evaluate(body);
+    }
+
+    private IOperation? OperationOf(SyntaxNode code) =>
+        Writer.Graph.ModelOf(Writer.Member.Project, code.SyntaxTree).GetOperation(code, Writer.Graph.Cancellation);
+
     private IOperation? Bind(SyntaxNode code)
     {
-        var operation = Writer
-            .Graph.ModelOf(Writer.Member.Project, code.SyntaxTree)
-            .GetOperation(code, Writer.Graph.Cancellation);
+        var operation = OperationOf(code);
         if (operation is not null)
-            Variables.Scan(operation);
+            _definitions.Scan(operation);
         return operation;
     }
 
@@ -225,7 +240,7 @@ internal sealed class MemberBuilder
         if (accessor.Parameters is [.., var value])
             Writer.Store(Read(value), Writer.OwnerOf(stored), stored);
         else
-            Writer.Link(Writer.OwnerOf(stored), Result, EdgeKind.Load, Slot.Of(stored));
+            Writer.Link(Writer.OwnerOf(stored), Result, EdgeKind.Load, AccessSlot.Of(stored));
     }
 
     private void AddDeconstruction(IMethodSymbol method)
@@ -236,7 +251,10 @@ internal sealed class MemberBuilder
                 method.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers(part.Name)).FirstOrDefault() is
                 { } property
             )
-                Variables.Define(part, Writer.Load(Writer.This, Slot.Of(property), part.Type));
+                Writer.Link(
+                    Writer.Load(Writer.This, AccessSlot.Of(property), part.Type),
+                    Writer.Member.Outputs[part.Ordinal + 1]
+                );
         }
     }
 }

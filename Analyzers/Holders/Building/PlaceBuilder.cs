@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -15,10 +15,10 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             IMemberReferenceOperation reference => Read(reference, OwnerOf(reference)),
             IParameterReferenceOperation { Parameter: var kept } when IsField(kept) => writer.Load(
                 writer.This,
-                Slot.Of(kept),
+                AccessSlot.Of(kept),
                 kept.Type
             ),
-            _ => member.Read(Variables.NamedBy(place)!),
+            _ => member.Read(Definitions.VariableOf(place)!, place),
         };
 
     /// <summary><c>values[index]</c> or <c>values[range]</c>. A range of an array or a string is a copy.</summary>
@@ -34,12 +34,13 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 .Results[0];
         if (values?.Shape.IsBuffer != true || writer.Value(access.Type) is not { Shape.IsBuffer: true } range)
             return ElementOf(values, access.Type);
-        writer.NoteLength((access.ChildOperations.Last() as IRangeOperation)?.RightOperand);
+        var selector = writer.Member.Code.Resolve(access.ChildOperations.Last());
+        writer.NoteLength(selector is IRangeOperation bounds ? bounds.RightOperand : selector);
         return writer.Link(
             values,
             range,
             range.Shape.IsView ? EdgeKind.View : EdgeKind.Copy,
-            extent: Extents.OfRange(access.ChildOperations.First(), access.ChildOperations.Last())
+            extent: member.Extents.OfRange(access.ChildOperations.First(), selector)
         );
     }
 
@@ -47,20 +48,14 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 
     public Node? Assign(IAssignmentOperation assignment)
     {
-        var (target, value) = (assignment.Target, member.Evaluate(assignment.Value));
-        var compound = assignment as ICompoundAssignmentOperation;
-        if (CounterAt(target) is { } counter)
+        if (CounterAt(assignment.Target) is { } counter)
         {
-            var isReset = compound is null && assignment.Value.ConstantValue.HasValue;
-            member.Calls.Count(
-                counter,
-                value,
-                subtracts: isReset || compound?.OperatorKind == BinaryOperatorKind.Subtract
-            );
+            Change(counter, assignment);
             return null;
         }
 
-        if (compound is not null)
+        var (target, value) = (assignment.Target, member.Evaluate(assignment.Value));
+        if (assignment is ICompoundAssignmentOperation compound)
             value = member.Expressions.Combine(
                 compound.OperatorKind,
                 compound.OperatorMethod,
@@ -73,7 +68,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 
         // A field that keeps its value is not written again.
         var either = writer.LinkAll([member.Evaluate(target), value], writer.Value(target.Type));
-        Assign(target, Variables.NamedBy(target) is null ? value : either);
+        Assign(target, Definitions.VariableOf(target) is null ? value : either);
         return either;
     }
 
@@ -85,13 +80,11 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 member.Calls.Count(counter, value, subtracts: false);
                 break;
             case IDiscardOperation:
-                member.Statements.Drop(value);
+                member.Tasks.Drop(value);
                 break;
             case IDeclarationExpressionOperation declaration:
                 return Assign(declaration.Expression, value);
-            case IVariableDeclaratorOperation declarator:
-                member.Variables.Define(declarator.Symbol, value);
-                break;
+
             case ITupleOperation tuple:
                 foreach (
                     var (element, part) in tuple.Elements.Zip(
@@ -104,8 +97,16 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             case IParameterReferenceOperation { Parameter: var kept } when IsField(kept):
                 writer.Store(value, writer.This, kept);
                 break;
-            case IParameterReferenceOperation or ILocalReferenceOperation { Local.IsRef: false }:
-                member.Variables.Define(Variables.NamedBy(target)!, value);
+            case IVariableDeclaratorOperation
+            or IParameterReferenceOperation
+            or ILocalReferenceOperation { Local.IsRef: false }:
+                member.Variables.Define(target, value);
+                if (
+                    Definitions.VariableOf(target) is ILocalSymbol local
+                    && writer.Member.Code.Definitions.ReadsOf(local) is []
+                    && value?.ResultOf is (_, Port: 0)
+                )
+                    member.Tasks.Drop(value);
                 break;
             case IMemberReferenceOperation reference when SlotOf(reference.Member) is { } slot:
                 writer.Link(value ?? writer.Value(target.Type), OwnerOf(reference), EdgeKind.Write, slot);
@@ -141,11 +142,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     /// <summary>Defines the variables of a pattern. The test itself has no node.</summary>
     public Node? Match(IPatternOperation pattern, Node? value)
     {
-        var declared = (pattern as IDeclarationPatternOperation)?.DeclaredSymbol
-            ?? (pattern as IRecursivePatternOperation)?.DeclaredSymbol
-            ?? (pattern as IListPatternOperation)?.DeclaredSymbol;
-        if (declared is not null)
-            member.Variables.Define(declared, value);
+        member.Variables.Define(pattern, value);
         var narrowed = writer.Link(value, writer.Value(pattern.NarrowedType));
         var inner = pattern.ChildOperations.OfType<IPatternOperation>().ToList();
         var parts =
@@ -178,7 +175,23 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 
     /// <summary><c>Changed -= handler</c> empties an event, as the write of a constant empties a field.</summary>
     public Node? Unsubscribe(IEventReferenceOperation handlers) =>
-        writer.Link(writer.Value(handlers.Type), OwnerOf(handlers), EdgeKind.Write, Slot.Of(handlers.Event));
+        writer.Link(writer.Value(handlers.Type), OwnerOf(handlers), EdgeKind.Write, AccessSlot.Of(handlers.Event));
+
+    /// <summary><c>_bytes -= size</c> and <c>_bytes = _bytes - size</c> are the same change. A constant resets the counter.</summary>
+    private void Change(ISymbol counter, IAssignmentOperation assignment)
+    {
+        var (amount, subtracts) = assignment switch
+        {
+            ICompoundAssignmentOperation change => (change.Value, change.OperatorKind == BinaryOperatorKind.Subtract),
+            _ when writer.Member.Code.Resolve(assignment.Value) is IBinaryOperation change
+                    && SymbolFacts.Same(CounterAt(change.LeftOperand), counter) => (
+                change.RightOperand,
+                change.OperatorKind == BinaryOperatorKind.Subtract
+            ),
+            _ => (assignment.Value, assignment.Value.ConstantValue.HasValue),
+        };
+        member.Calls.Count(counter, member.Evaluate(amount), subtracts);
+    }
 
     private Node? Read(IMemberReferenceOperation reference, Node? owner)
     {
@@ -199,25 +212,24 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 );
         }
 
-        return writer.Load(owner, slot ?? Slot.Of(reference.Member), reference.Type);
+        return writer.Load(owner, slot ?? AccessSlot.Of(reference.Member), reference.Type);
     }
 
     private Node? OwnerOf(IMemberReferenceOperation reference) =>
         reference.Instance is null ? writer.OwnerOf(reference.Member) : member.Evaluate(reference.Instance);
 
     /// <summary>Null for a member that is used through its accessors.</summary>
-    private Slot? SlotOf(ISymbol storage) =>
+    private AccessSlot? SlotOf(ISymbol storage) =>
         storage switch
         {
-            IFieldSymbol { ContainingType.IsTupleType: true, CorrespondingTupleField.Name: var item } => Slot.At(
+            IFieldSymbol { ContainingType.IsTupleType: true, CorrespondingTupleField.Name: var item } => AccessSlot.At(
                 int.Parse(item.Substring("Item".Length), null) - 1
             ),
-            IFieldSymbol => Slot.Of(storage),
+            IFieldSymbol => AccessSlot.Of(storage),
             IPropertySymbol { IsVirtual: false }
             or IPropertySymbol { IsReadOnly: true }
-                when writer.Graph.Shapes.HasSource(storage) && ((IPropertySymbol)storage).IsAutomatic() => Slot.Of(
-                storage
-            ),
+                when writer.Graph.Shapes.HasSource(storage) && ((IPropertySymbol)storage).IsAutomatic() =>
+                AccessSlot.Of(storage),
             _ => null,
         };
 
@@ -229,7 +241,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     private IEnumerable<Node?> Deconstruct(Node? value, int count)
     {
         if (value?.Shape.Layers.FirstOrDefault(layer => layer.Kind == ShapeKind.Tuple) is { } tuple)
-            return tuple.Parts.Select((part, position) => writer.Load(value, Slot.At(position), part.Type));
+            return tuple.Parts.Select((part, position) => writer.Load(value, AccessSlot.At(position), part.Type));
         var method = value
             ?.Shape.Type.SelfAndBases()
             .SelectMany(type => type.GetMembers(WellKnownMemberNames.DeconstructMethodName))

@@ -9,7 +9,7 @@ namespace MemTrace.Analyzers.Holders.Building;
 internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 {
     private readonly IMethodSymbol _open = call.Method.OriginalDefinition;
-    private readonly List<(Node Value, Shape Variable, int Port)> _inputs = [];
+    private readonly List<(Node Value, ValueShape Variable, int Port)> _inputs = [];
 
     public void Build()
     {
@@ -20,7 +20,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             var port = parameter.Ordinal + 1;
             if (SignatureOf(parameter) is { } signature)
                 AddInput(
-                    writer.Link(call.Arguments[port], writer.Untyped(), EdgeKind.Load, Slot.Returned),
+                    writer.Link(call.Arguments[port], writer.Untyped(), EdgeKind.Load, AccessSlot.Returned),
                     signature.ReturnType,
                     port
                 );
@@ -38,7 +38,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                     Gather(passed.Type, _ => true),
                     call.Arguments[port],
                     EdgeKind.Invoke,
-                    Slot.At(passed.Ordinal + 1)
+                    AccessSlot.At(passed.Ordinal + 1)
                 );
         }
 
@@ -51,7 +51,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                 )
             )
                 writer.Link(
-                    writer.Link(part, writer.Untyped(), EdgeKind.Load, Slot.Captured),
+                    writer.Link(part, writer.Untyped(), EdgeKind.Load, AccessSlot.Captured),
                     query,
                     EdgeKind.Capture,
                     isPossible: true
@@ -72,7 +72,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
     private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) =>
         (parameter.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
 
-    private IEnumerable<(AccessPath? Path, Shape Shape)> VariablesIn(ITypeSymbol declared) =>
+    private IEnumerable<(AccessPath? Path, ValueShape Shape)> VariablesIn(ITypeSymbol declared) =>
         writer.Graph.Shapes.Of(declared).Contents().Where(content => content.Shape.Type is ITypeParameterSymbol);
 
     private void AddInput(Node? argument, ITypeSymbol declared, int port)

@@ -1,24 +1,26 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Common.Syntax;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Ir;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using Term = (Microsoft.CodeAnalysis.IOperation? Number, double Factor);
 
 namespace MemTrace.Analyzers.Holders.Building;
 
 /// <summary>The distance between two positions in a buffer, as a sum in which equal terms cancel.</summary>
+/// <param name="function">The function that selects them.</param>
 /// <param name="buffer">The expression for the buffer, if it is known.</param>
-internal sealed class SliceLength(IOperation? buffer)
+internal sealed class SliceLength(FlowFunction function, IOperation? buffer)
 {
     /// <summary>Locals that each use the one before twice would double the terms at each step.</summary>
     private const int MaxDepth = 8;
 
     /// <summary>Each minimum in a sum doubles the sums to try.</summary>
     private const int MaxMinima = 3;
+
+    private ExpressionReader Code => function.Code;
 
     /// <summary>A missing start or end is that of the buffer.</summary>
     public Extent Between(IOperation? start, IOperation? end) =>
@@ -42,11 +44,11 @@ internal sealed class SliceLength(IOperation? buffer)
     {
         var constant = sum.Sum(term => term.Factor * ConstantOf(term.Number));
         var bySign = sum.Where(term => ConstantOf(term.Number) is null)
-            .GroupBy(term => TextOf(term.Number))
+            .GroupBy(term => sum.FindIndex(first => AreAlike(first.Number, term.Number)))
             .ToLookup(same => Math.Sign(same.Sum(term => term.Factor)));
         var (added, cancelled, subtracted) = (bySign[1], bySign[0], bySign[-1]);
 
-        // 'var start = at; at += size; data[start..at]' only looks empty, because one text has two values.
+        // 'var start = at; at += size; data[start..at]' only looks empty, because one variable has two values.
         var looksEmpty = !added.Any() && (constant < 0 || (constant == 0 && cancelled.Any() && !subtracted.Any()));
         if (constant > Constants.MaxSmallLength || looksEmpty)
             return Extent.Whole;
@@ -57,42 +59,35 @@ internal sealed class SliceLength(IOperation? buffer)
         var inStart = subtracted
             .Select(same => same.First().Number.Descendants())
             .Where(parts => parts.Any(part => IsSmallLimit(ConstantOf(part))))
-            .SelectMany(parts => parts.Select(TextOf));
+            .SelectMany(parts => parts);
         return added.All(same =>
-            inStart.Contains(same.Key) || MayBeLimited(same.First().Number) || IsSizeOfType(same.First().Number)
+            inStart.Any(part => AreAlike(part, same.First().Number))
+            || MayBeLimited(same.First().Number)
+            || IsSizeOfType(same.First().Number)
         )
             ? Extent.Limited
             : Extent.Whole;
     }
 
-    /// <summary>Whether expressions with the same text may have different values.</summary>
-    private static bool MayDiffer(IEnumerable<Term> same)
+    /// <summary>Whether expressions that are alike may have different values.</summary>
+    private bool MayDiffer(IEnumerable<Term> same)
     {
         var reads = same.Select(term => term.Number).OfType<IOperation>().Distinct().ToList();
-        var areApart = reads.Select(read => StatementOrder.StatementOf(read.Syntax)).Distinct().Count() > 1;
+        var areApart = reads.Select(read => Statements.Around(read.Syntax)).Distinct().Count() > 1;
         return reads is [var first, _, ..]
             && first.DescendantsAndSelf().Any(part => part is IInvocationOperation || (areApart && MayChange(part)));
     }
 
-    public static bool MayChange(IOperation part) =>
-        part is IMemberReferenceOperation
-        || (part.Syntax is IdentifierNameSyntax variable && UsesOf(variable).Any(Assignments.MayBeWritten));
-
-    private static List<IdentifierNameSyntax> UsesOf(IdentifierNameSyntax variable) =>
-        [.. Locals.NamesIn(StatementOrder.FunctionOf(variable) ?? variable, variable.Identifier.ValueText)];
+    private bool MayChange(IOperation part) => part is IMemberReferenceOperation || Code.Definitions.MayChange(part);
 
     /// <summary>Null stands for the length of the buffer. A local that is set once stands for its value.</summary>
-    private static IEnumerable<Term> TermsOf(IOperation? number, double factor, int depth = 0)
+    private IEnumerable<Term> TermsOf(IOperation? number, double factor, int depth = 0)
     {
         Term[] parts = number switch
         {
             _ when depth > MaxDepth || ConstantOf(number) is not null => [],
             IConversionOperation conversion => [(conversion.Operand, 1)],
-            ILocalReferenceOperation { Syntax: IdentifierNameSyntax name }
-                when !MayBeLimited(number) && Locals.ValueOf(name) is { } value =>
-            [
-                (number.SemanticModel!.GetOperation(value.Bare), 1),
-            ],
+            _ when Code.Definitions.ValueOf(number) is { } value && !MayBeLimited(number) => [(value, 1)],
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Hat } fromEnd => [(null, 1), (fromEnd.Operand, -1)],
             IBinaryOperation { LeftOperand: var left, RightOperand: var right } binary => binary.OperatorKind switch
             {
@@ -110,9 +105,9 @@ internal sealed class SliceLength(IOperation? buffer)
     }
 
     /// <summary>A mask, a remainder or a choice with a small constant may bound a number. So may a test of its variable.</summary>
-    private static bool MayBeLimited(IOperation? number) =>
-        number is { Syntax: IdentifierNameSyntax variable, SemanticModel: { } model }
-            ? IsLimitedByTest(variable, model)
+    private bool MayBeLimited(IOperation? number) =>
+        number is not (null or IInvocationOperation) && ExpressionReader.SymbolOf(number) is not null
+            ? IsLimitedByTest(number)
             : number
                 .DescendantsAndSelf()
                 .Where(part =>
@@ -124,38 +119,22 @@ internal sealed class SliceLength(IOperation? buffer)
                 .SelectMany(limit => limit.Descendants())
                 .Any(part => IsSmallLimit(ConstantOf(part)));
 
-    /// <summary>A large value does not get here, as after <c>if (n > 16) return;</c>, or the statement with the test sets the variable.</summary>
-    private static bool IsLimitedByTest(IdentifierNameSyntax variable, SemanticModel model)
+    /// <summary>A large value does not get here, as after <c>if (n > 16) return;</c>, <c>if (n > 16) n = 16;</c> or <c>while (n &lt; 16) n++;</c>.</summary>
+    private bool IsLimitedByTest(IOperation number)
     {
-        var uses = UsesOf(variable);
-        var tests = uses.Select(use => use.Parent!)
-            .Where(test => IfLarge(test) is not null)
-            .Select(StatementOrder.StatementOf)
-            .ToList();
-        return tests is not []
-            && (
-                new Branches(IfLarge).Skip(variable)
-                || uses.Where(Assignments.MayBeWritten).Any(write => tests.Exists(test => test.Contains(write)))
-            );
+        var large = new Comparisons(other => Code.AreAlike(other, number), IsSmallLimit);
+        var writes = Definitions.VariableOf(number) is { } variable ? Code.Definitions.ChangesOf(variable) : [];
+        var tests = Code.Definitions.Comparisons.Where(test => large.ValueOf(test) is not null);
+        return tests.Any(test => function.Control.IsBefore(test.Syntax, number.Syntax) && Limits(test));
 
-        bool? IfLarge(SyntaxNode test) =>
-            test switch
-            {
-                BinaryExpressionSyntax binary when uses.Contains(binary.Left) => Compare(
-                    binary.OperatorToken,
-                    binary.Right
-                ),
-                IsPatternExpressionSyntax match when uses.Contains(match.Expression) => IfLarge(match.Pattern),
-                BinaryPatternSyntax { OperatorToken.Text: "or" } either => IfLarge(either.Left) | IfLarge(either.Right),
-                BinaryPatternSyntax both => IfLarge(both.Left) & IfLarge(both.Right),
-                RelationalPatternSyntax relation => Compare(relation.OperatorToken, relation.Expression),
-                _ => null,
-            };
-
-        bool? Compare(SyntaxToken relation, ExpressionSyntax limit) =>
-            relation.Text is "<" or "<=" or ">" or ">=" && IsSmallLimit(model.GetConstantValue(limit).Value)
-                ? relation.Text[0] == '>'
-                : null;
+        bool Limits(IOperation test)
+        {
+            var laterWrites = writes.Where(write => function.Control.IsBefore(test.Syntax, write)).ToList();
+            var largeValueLeavesOrIsReplaced =
+                function.AnyOf(laterWrites, large.ValueOf).Between(null, number.Syntax) is null;
+            var changesOnlyWhileSmall = laterWrites.Exists(write => function.Skips(write, large.ValueOf));
+            return largeValueLeavesOrIsReplaced || changesOnlyWhileSmall;
+        }
     }
 
     /// <summary>Zero and one only tell an empty buffer from the others.</summary>
@@ -175,9 +154,19 @@ internal sealed class SliceLength(IOperation? buffer)
 
     private static int? ConstantOf(IOperation? number) => number?.ConstantValue.Value as int?;
 
-    private string TextOf(IOperation? number) =>
-        number is null ? TextOf(buffer?.Syntax) + ".Length" : TextOf(number.Syntax);
+    private bool AreAlike(IOperation? one, IOperation? other) =>
+        one is null || other is null ? IsLengthOfBuffer(one ?? other) : Code.AreAlike(one, other);
 
-    private static string TextOf(SyntaxNode? code) =>
-        string.Concat(code?.DescendantTokens().Select(token => token.Text) ?? []);
+    private bool IsLengthOfBuffer(IOperation? number) =>
+        number is null
+        || (
+            number
+                is IPropertyReferenceOperation
+                {
+                    Property.Name: WellKnownMemberNames.LengthPropertyName,
+                    Instance: { } measured
+                }
+            && buffer is not null
+            && Code.AreAlike(measured, buffer)
+        );
 }

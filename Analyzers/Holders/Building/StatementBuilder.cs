@@ -1,6 +1,4 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -8,7 +6,7 @@ using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
-/// <summary>Builds statements. Control flow only decides which definitions reach a use.</summary>
+/// <summary>Builds statements. Their order matters only to <see cref="Variables"/>.</summary>
 internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer, Variables variables)
 {
     /// <summary>The collections of the enclosing <c>foreach</c> loops, which stay alive during an <c>await</c> in the body.</summary>
@@ -24,40 +22,33 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
                 var blank = declarator.Symbol.Type.IsValueType
                     ? writer.Value(declarator.Symbol.Type, Allocation.New)
                     : null;
-                variables.Define(
-                    declarator.Symbol,
+                member.Places.Assign(
+                    declarator,
                     declarator.Initializer is { } start ? member.Evaluate(start.Value) : blank
                 );
                 break;
             case IExpressionStatementOperation { Operation: not IAssignmentOperation } statement:
-                Drop(member.Evaluate(statement.Operation));
+                member.Tasks.Drop(member.Evaluate(statement.Operation));
                 break;
             case IReturnOperation { Kind: OperationKind.YieldReturn } next:
                 Yield(member.Evaluate(next.ReturnedValue));
                 break;
             case IReturnOperation exit:
                 writer.Link(member.Evaluate(exit.ReturnedValue), member.Result);
-                variables.Reaching = Variables.None;
                 break;
             case IThrowOperation thrown:
                 writer.Link(
                     member.Evaluate(thrown.Exception),
                     writer.Sink(SinkKind.Unchecked, "they are thrown in an exception")
                 );
-                variables.Reaching = Variables.None;
                 break;
-            case IBranchOperation:
-                variables.Reaching = Variables.None;
-                break;
-            case ILoopOperation loop:
-                Loop(loop);
+            case IForEachLoopOperation loop:
+                Iterate(loop);
                 break;
             case ISwitchOperation choice:
                 Switch(choice);
                 break;
-            case ITryOperation attempt:
-                Try(attempt);
-                break;
+
             case IUsingOperation scope:
                 Using(scope.Resources);
                 member.Evaluate(scope.Body);
@@ -75,19 +66,13 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         return true;
     }
 
-    /// <summary>A task that is dropped goes on in the background.</summary>
-    public void Drop(Node? value)
+    public void Suspend(IAwaitOperation operation, Node? task)
     {
-        if (value is not null && value.Shape.Type.IsTask())
-            writer.Link(writer.Link(value, writer.Untyped(), EdgeKind.Load, Slot.Captured), writer.Sink(SinkKind.Task));
-    }
-
-    public void Suspend(Node? task)
-    {
-        var wait = writer.Sink(SinkKind.Await);
-        writer.Link(task, wait, EdgeKind.Load, Slot.Captured);
+        // The solver keeps one way to each node, so the task and the variables have a sink each.
+        writer.Link(task, writer.Sink(SinkKind.Await, task: task), EdgeKind.Load, AccessSlot.Captured);
+        var wait = writer.Sink(SinkKind.Await, task: task);
         writer.LinkAll(_enumerated.Where(collection => collection?.Function == writer.Function), wait);
-        variables.Suspend(wait);
+        writer.LinkAll(variables.LiveAfter(operation), wait);
     }
 
     /// <summary>An iterator keeps its arguments, as a query keeps its lambda.</summary>
@@ -101,31 +86,9 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
             writer.Link(argument, sequence, EdgeKind.Capture, isPossible: true);
     }
 
-    private void Loop(ILoopOperation loop)
+    private void Iterate(IForEachLoopOperation loop)
     {
-        IEnumerable<IOperation> before = loop is IForLoopOperation counting ? counting.Before : [];
-        foreach (var start in before)
-            member.Evaluate(start);
-        var collection = member.Evaluate(
-            ExpressionBuilder.WithoutConversions((loop as IForEachLoopOperation)?.Collection)
-        );
-        variables.InRegion(loop.Syntax, anywhere =>
-        {
-            variables.Reaching = anywhere;
-            if (loop is IForEachLoopOperation each)
-                Iterate(each, collection);
-            else
-                member.Expressions.EvaluateAll(loop.ChildOperations.Except(before));
-            var endsOnlyAfterBody =
-                loop is IWhileLoopOperation { ConditionIsTop: false }
-                && !loop.Descendants().OfType<IBranchOperation>().Any();
-            if (!endsOnlyAfterBody)
-                variables.Join(anywhere);
-        });
-    }
-
-    private void Iterate(IForEachLoopOperation loop, Node? collection)
-    {
+        var collection = member.Evaluate(ExpressionBuilder.WithoutConversions(loop.Collection));
         var info = loop.SemanticModel.GetForEachStatementInfo((CommonForEachStatementSyntax)loop.Syntax);
         writer.Syntax = loop.Collection.Syntax;
         var elements = collection;
@@ -146,46 +109,23 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     private void Switch(ISwitchOperation choice)
     {
         var value = member.Evaluate(choice.Value);
-        var start = variables.Reaching;
-        variables.InRegion(choice.Syntax, anywhere =>
+        foreach (var section in choice.Cases)
         {
-            foreach (var section in choice.Cases)
+            foreach (var clause in section.Clauses.OfType<IPatternCaseClauseOperation>())
             {
-                variables.Reaching = start;
-                foreach (var clause in section.Clauses.OfType<IPatternCaseClauseOperation>())
-                {
-                    member.Places.Match(clause.Pattern, value);
-                    member.Evaluate(clause.Guard);
-                }
-
-                member.Expressions.EvaluateAll(section.Body);
+                member.Places.Match(clause.Pattern, value);
+                member.Evaluate(clause.Guard);
             }
 
-            variables.Reaching = anywhere;
-        });
+            member.Expressions.EvaluateAll(section.Body);
+        }
     }
-
-    private void Try(ITryOperation attempt) => variables.InRegion(attempt.Syntax, anywhere =>
-        {
-            member.Evaluate(attempt.Body);
-            foreach (var handler in attempt.Catches)
-            {
-                var others = variables.Reaching;
-                variables.Reaching = anywhere;
-                member.Evaluate(handler);
-                variables.Join(others);
-            }
-
-            if (attempt.Finally is not null)
-                variables.Join(anywhere);
-            member.Evaluate(attempt.Finally);
-        });
 
     private void Using(IOperation resources)
     {
         var value = member.Evaluate(resources);
         var disposed = resources is IVariableDeclarationGroupOperation group
-            ? group.GetDeclaredVariables().Select(variables.Read)
+            ? group.GetDeclaredVariables().Select(local => variables.Read(local))
             : [value];
         foreach (var resource in disposed.OfType<Node>())
             member.Calls.Dispose(resource);

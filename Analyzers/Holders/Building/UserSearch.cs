@@ -143,7 +143,7 @@ internal sealed class UserSearch(FlowGraph graph)
             ],
             InvocationExpressionSyntax call => MeaningsOf(call.Expression, project)
                 .Select(callee => (callee as IMethodSymbol)?.ReturnType),
-            _ => MeaningsOf(value, project).Select(named => named as ITypeSymbol ?? Slot.TypeOf(named)),
+            _ => MeaningsOf(value, project).Select(named => named as ITypeSymbol ?? AccessSlot.TypeOf(named)),
         };
         var candidates = types.ToList();
         return

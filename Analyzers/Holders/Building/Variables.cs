@@ -1,146 +1,80 @@
-using System.Collections.Immutable;
-using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
-/// <summary>The reaching definitions of a member's locals and parameters, so that an overwritten value flows no further.</summary>
-internal sealed class Variables(GraphWriter writer)
+/// <summary>Gives each definition of a variable a node, so that an overwritten value flows no further.</summary>
+internal sealed class Variables(GraphWriter writer, Definitions definitions)
 {
-    /// <summary>The nodes that collect each new definition of a variable: one for each enclosing region, and one for closures.</summary>
-    private readonly Dictionary<ISymbol, List<Node?>> _collectors = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<Definition, Node?> _nodes = [];
 
-    /// <summary>All definitions of a variable. Code that may run at any time reads these.</summary>
-    private readonly Dictionary<ISymbol, Node?> _all = new(SymbolEqualityComparer.Default);
-    private readonly List<(ISymbol Variable, SyntaxNode Place)> _assignments = [];
-    private readonly HashSet<ISymbol> _assignedByClosures = new(SymbolEqualityComparer.Default);
-    private bool _hasGoto;
+    /// <summary>Reads that the same definitions reach share one node, as those of a single definition do.</summary>
+    private readonly Dictionary<Definition, List<(List<Definition> Reaching, Node? Value)>> _joins = [];
 
-    public static ImmutableDictionary<ISymbol, Definition> None { get; } =
-        ImmutableDictionary.Create<ISymbol, Definition>(SymbolEqualityComparer.Default);
+    /// <summary>The function that declares each variable, and the port of an <c>out</c> or <c>ref</c> parameter.</summary>
+    private readonly Dictionary<ISymbol, (FlowFunction Function, Node? Output)> _declared = new(
+        SymbolEqualityComparer.Default
+    );
 
-    /// <summary>The definitions that reach the current statement. There are none after a jump.</summary>
-    public ImmutableDictionary<ISymbol, Definition> Reaching { get; set; } = None;
-
-    public static ISymbol? NamedBy(IOperation operation) =>
-        (operation as ILocalReferenceOperation)?.Local
-        ?? (ISymbol?)(operation as IParameterReferenceOperation)?.Parameter;
-
-    /// <summary>Finds the assignments of a body before it is built.</summary>
-    public void Scan(IOperation body)
+    /// <summary>The value that a variable has at a place. Without a place, any of its values.</summary>
+    public Node? Read(ISymbol variable, IOperation? place = null)
     {
-        foreach (var operation in body.Descendants())
-        {
-            _hasGoto |= operation is IBranchOperation { BranchKind: BranchKind.GoTo };
-            if (NamedBy(operation) is not { } variable || !IsAssigned(operation))
-                continue;
-            _assignments.Add((variable, operation.Syntax));
-            if (ClosureAround(operation) is { } closure && !SymbolFacts.Same(closure, variable.ContainingSymbol))
-                _assignedByClosures.Add(variable);
-        }
+        if (writer.Graph.Shapes.Of(AccessSlot.TypeOf(variable)!).Kind == ShapeKind.Empty)
+            return null;
+
+        var reaching = place is null ? definitions.Of(variable) : definitions.Reaching(variable, place);
+        if (reaching.Count < 2)
+            return reaching.Select(NodeOf).FirstOrDefault();
+
+        var joins = _joins.ListAt(reaching[^1]);
+        if (joins.Find(join => join.Reaching.SequenceEqual(reaching)).Value is { } known)
+            return known;
+
+        var joined = NewNode(variable, writer.Syntax);
+        foreach (var value in reaching.Select(NodeOf))
+            writer.At(value!.Function, value.Syntax, () => writer.Link(value, joined));
+        joins.Add((reaching, joined));
+        return joined;
     }
 
-    public Node? Read(ISymbol variable)
+    public void DeclareParameter(IParameterSymbol parameter, Node? input, Node? output = null)
     {
-        if (_hasGoto || _assignedByClosures.Contains(variable) || !Reaching.TryGetValue(variable, out var definition))
-            return AllOf(variable);
-        foreach (var (value, wait) in definition.Awaits)
-            writer.Link(value, wait);
-        return definition.Value;
+        _declared[parameter] = (writer.Function, output);
+        var start = definitions.Of(parameter)[0];
+        writer.Link(input, _nodes[start] = NewNode(parameter, writer.Syntax));
     }
 
-    public void Define(ISymbol variable, Node? value)
+    /// <param name="target">The declaration or the name of a variable.</param>
+    /// <param name="value">What it gets there.</param>
+    public void Define(IOperation target, Node? value)
     {
-        if (writer.Link(value, writer.Value(Slot.TypeOf(variable))) is not { } defined)
+        if (
+            Definitions.VariableOf(target) is not { } variable
+            || definitions.Of(variable).Find(one => one.Target == target) is not { } definition
+        )
             return;
-        Reaching = Reaching.SetItem(variable, new(defined, []));
-        foreach (var collector in _collectors.ListAt(variable).Append(AllOf(variable)))
-            writer.Link(defined, collector);
+
+        var output = _declared.GetOrCompute(variable, _ => (writer.Function, null)).Output;
+        writer.Link(writer.Link(value, NodeOf(definition)), output);
     }
 
-    public void Collect(ISymbol variable, Node? collector) => _collectors.ListAt(variable).Add(collector);
+    /// <summary>The values that an <c>await</c> keeps alive in the variables of the current function.</summary>
+    public IEnumerable<Node?> LiveAfter(IOperation wait) =>
+        from declared in _declared
+        where declared.Value.Function == writer.Function
+        where writer.Graph.Shapes.Of(AccessSlot.TypeOf(declared.Key)!).Kind is not (ShapeKind.Number or ShapeKind.Empty)
+        where definitions.IsLiveAfter(declared.Key, wait)
+        select Read(declared.Key, wait);
 
-    /// <summary>A variable is held across this <c>await</c> if it is read later.</summary>
-    public void Suspend(Node wait) =>
-        Reaching = Reaching.SetItems(
-            from pair in Reaching
-            where pair.Value.Value.Shape.Kind != ShapeKind.Number
-            select new KeyValuePair<ISymbol, Definition>(
-                pair.Key,
-                pair.Value with
-                {
-                    Awaits = [.. pair.Value.Awaits, (pair.Value.Value, wait)],
-                }
-            )
-        );
+    /// <summary>In a loop, a definition is read before it is built.</summary>
+    private Node? NodeOf(Definition definition) =>
+        _nodes.GetOrCompute(definition, _ => NewNode(definition.Variable, definition.Writer?.Syntax ?? writer.Syntax));
 
-    /// <summary>Adds the definitions of another branch.</summary>
-    public void Join(ImmutableDictionary<ISymbol, Definition> other)
+    private Node? NewNode(ISymbol variable, SyntaxNode place)
     {
-        foreach (var pair in other == Reaching ? None : other)
-            Reaching = Reaching.SetItem(
-                pair.Key,
-                Reaching.TryGetValue(pair.Key, out var own) ? Join(own, pair.Value) : pair.Value
-            );
-    }
-
-    /// <summary>
-    /// Builds code that can be left or repeated from anywhere: a loop, a <c>switch</c> or a <c>try</c> block.
-    /// <paramref name="build"/> gets the definitions from before it, joined with all that it makes.
-    /// </summary>
-    public void InRegion(SyntaxNode region, Action<ImmutableDictionary<ISymbol, Definition>> build)
-    {
-        var assigned = _assignments
-            .Where(one => region.Span.Contains(one.Place.Span))
-            .Select(one => one.Variable)
-            .Where(Reaching.ContainsKey)
-            .Distinct<ISymbol>(SymbolEqualityComparer.Default)
-            .ToList();
-        var anywhere = Reaching;
-        foreach (var variable in assigned)
-        {
-            var collector = writer.Link(Reaching[variable].Value, writer.Value(Slot.TypeOf(variable)))!;
-            anywhere = anywhere.SetItem(variable, Reaching[variable] with { Value = collector });
-            Collect(variable, collector);
-        }
-
-        build(anywhere);
-        foreach (var variable in assigned)
-            _collectors[variable].Remove(anywhere[variable].Value);
-    }
-
-    private Node? AllOf(ISymbol variable) => _all.GetOrCompute(variable, _ => writer.Value(Slot.TypeOf(variable)));
-
-    private Definition Join(Definition one, Definition other) =>
-        one == other
-            ? one
-            : new(
-                one.Value == other.Value
-                    ? one.Value
-                    : writer.LinkAll([one.Value, other.Value], writer.Value(one.Value.Shape.Type))!,
-                [.. one.Awaits.Union(other.Awaits)]
-            );
-
-    private static bool IsAssigned(IOperation place) =>
-        place.Parent switch
-        {
-            IAssignmentOperation assignment => assignment.Target == place,
-            IArgumentOperation argument => argument.Parameter?.RefKind is RefKind.Out or RefKind.Ref,
-            ITupleOperation tuple => IsAssigned(tuple),
-            _ => false,
-        };
-
-    private static IMethodSymbol? ClosureAround(IOperation? operation)
-    {
-        while (operation is not (null or IAnonymousFunctionOperation or ILocalFunctionOperation))
-            operation = operation.Parent;
-        return (operation as IAnonymousFunctionOperation)?.Symbol ?? (operation as ILocalFunctionOperation)?.Symbol;
+        var function = _declared.TryGetValue(variable, out var declared) ? declared.Function : writer.Function;
+        var shape = writer.Graph.Shapes.Of(AccessSlot.TypeOf(variable)!);
+        return shape.Kind == ShapeKind.Empty ? null : new(shape, function, place) { Variable = variable };
     }
 }
-
-/// <param name="Value">The value of a variable.</param>
-/// <param name="Awaits">Each <c>await</c> since it was assigned, with the value that it had there.</param>
-internal sealed record Definition(Node Value, (Node Value, Node Wait)[] Awaits);

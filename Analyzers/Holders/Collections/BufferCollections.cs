@@ -21,15 +21,16 @@ internal sealed class BufferCollections
     private readonly Removals _removals;
     private readonly CollectionCounts _counts;
 
-    private BufferCollections(FlowGraph graph, List<Slot> places)
+    private BufferCollections(FlowGraph graph, List<AccessSlot> places)
     {
         var sources = Sources.In(graph);
         var entries = sources
             .Where(source => source.Lends)
             .SelectMany(source => source.PayloadIn(graph.Shapes))
             .Select(payload => payload.Entry);
-        _caches = new(graph, [.. sources.Select(source => (source.Method, source.Port))], [.. entries.OfType<Shape>()]);
-        (_graph, _removals, _counts) = (graph, new(graph, stores: []), new(graph, places));
+        _caches = new(graph, sources, [.. entries.OfType<ValueShape>()]);
+        (_graph, _removals) = (graph, new(graph, stores: []));
+        _counts = new(graph, places, _removals);
     }
 
     /// <param name="graph">The code that may count them.</param>
@@ -39,24 +40,27 @@ internal sealed class BufferCollections
             ? [.. places.Select(new BufferCollections(graph, places).Judge)]
             : [];
 
-    private static IEnumerable<Slot> PlacesIn(SourceProject project)
+    private static IEnumerable<AccessSlot> PlacesIn(SourceProject project)
     {
         var types = new CollectionTypes(project.Compilation.Assembly);
         return from type in ShapeTable.TypesIn(project.Compilation.Assembly.GlobalNamespace)
             from field in type.GetMembers().OfType<IFieldSymbol>()
             where types.IsListed(field.Type)
-            let place = Slot.Of((ISymbol?)CapturedParameters.In(field) ?? field)
+            let place = AccessSlot.Of((ISymbol?)CapturedParameters.In(field) ?? field)
             where place.Field!.Locations is [{ SourceTree: { } file }, ..] && !GeneratedCode.Is(file)
             select place;
     }
 
-    private BufferCollection Judge(Slot place) => new(place.Field!, VerdictOf(place));
+    private BufferCollection Judge(AccessSlot place) => new(place.Field!, VerdictOf(place));
 
-    private StoreVerdict VerdictOf(Slot place)
+    private StoreVerdict VerdictOf(AccessSlot place)
     {
         if (_graph.Shapes.ProjectOf(place.Field!)!.ContractOf(place.Field!).Owns is not null)
             return new(HolderState.Counted, "it has [OwnsMemory]");
-        if (_caches.Declares(place) || _caches.WithEntriesOf(place).Any(cache => LosesEntriesWith(cache, place)))
+        if (
+            _caches.IsStorageOrInEntry(place)
+            || _caches.WithEntriesOf(place).Any(cache => LosesEntriesWith(cache, place))
+        )
             return new(HolderState.Cache, "it is a part of the cache");
         return _counts.Of(place) is { } count
             ? new(HolderState.Counted, "the size of its content is counted", count.Syntax) { Counter = count.Counter }
@@ -64,7 +68,7 @@ internal sealed class BufferCollections
     }
 
     /// <summary>A collection of entries only links them if their cache can take one out. Otherwise it keeps them after their eviction.</summary>
-    private bool LosesEntriesWith(INamedTypeSymbol cache, Slot place) =>
+    private bool LosesEntriesWith(INamedTypeSymbol cache, AccessSlot place) =>
         SymbolFacts.Same(cache, place.Field!.ContainingType)
             ? _removals.MayBeEmptied(place)
             : _removals.IsEmptiedBy(place, cache);
@@ -76,5 +80,5 @@ internal sealed record BufferCollection(ISymbol Symbol, StoreVerdict Verdict)
 {
     public Location Location => Symbol.Locations[0];
 
-    public string TypeName => Slot.TypeOf(Symbol)!.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+    public string TypeName => AccessSlot.TypeOf(Symbol)!.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
 }

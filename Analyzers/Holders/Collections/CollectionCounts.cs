@@ -13,24 +13,25 @@ internal sealed class CollectionCounts
     private const int MaxCalls = 4;
 
     private readonly FlowGraph _graph;
-    private readonly List<Slot> _places;
+    private readonly Removals _removals;
+    private readonly List<AccessSlot> _places;
     private readonly CountTable _ofContent;
     private readonly CountTable _ofInserted;
 
-    public CollectionCounts(FlowGraph graph, List<Slot> places)
+    public CollectionCounts(FlowGraph graph, List<AccessSlot> places, Removals removals)
     {
         var canCount = graph.CanCount || graph.Projects.Projects.Any(project => project.Contracts?.ChecksPools == true);
-        (_graph, _places) = (graph, canCount ? places : []);
+        (_graph, _removals, _places) = (graph, removals, canCount ? places : []);
         _ofContent = Follow(ReadsOf);
         _ofInserted = Follow(place => Graphs.Closure(InsertionsInto(place), Ingredients));
     }
 
-    public Count? Of(Slot place) =>
+    public Count? Of(AccessSlot place) =>
         SubtractionOf(place) ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place));
 
-    private Count? SubtractionOf(Slot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
+    private Count? SubtractionOf(AccessSlot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
 
-    private IEnumerable<Count> AdditionsOf(Slot place) =>
+    private IEnumerable<Count> AdditionsOf(AccessSlot place) =>
         _ofInserted
             .OfContent(place)
             .Concat(_ofContent.OfContent(place))
@@ -40,12 +41,12 @@ internal sealed class CollectionCounts
     /// <c>_bytes += frame.Length; _queue.Enqueue(frame); _history.Add(frame);</c>: the count ends when the frame leaves the queue. It covers
     /// another collection only if that loses the frame there too, as an index does.
     /// </summary>
-    private bool IsForAnother(Count addition, Slot place) =>
+    private bool IsForAnother(Count addition, AccessSlot place) =>
         _places.Exists(other =>
             SubtractionOf(other) is not null && AdditionsOf(other).Any(shared => shared.Syntax == addition.Syntax)
-        ) && !new Removals(_graph, stores: []).Of(place).Any(_ofContent.Subtracts);
+        ) && !_removals.Of(place).Any(_ofContent.Subtracts);
 
-    private CountTable Follow(Func<Slot, IEnumerable<Node>> startsOf)
+    private CountTable Follow(Func<AccessSlot, IEnumerable<Node>> startsOf)
     {
         var solver = new Solver(_graph) { FollowsSizes = true };
         var starts =
@@ -54,14 +55,14 @@ internal sealed class CollectionCounts
             from fact in solver.Types.In(node.Shape, new() { Acquisition = new(node.Syntax, node.Function) })
             select (scope, node, fact);
         foreach (var (scope, node, fact) in starts)
-            solver.Start(scope, node, fact, calls: WorkList.MaxCalls - MaxCalls);
+            solver.Start(scope, node, fact, calls: StepQueue.MaxCalls - MaxCalls);
         solver.Run();
         return new(solver, _graph);
     }
 
-    private IEnumerable<Node> ReadsOf(Slot place) => _graph.UsesOf(place, EdgeKind.Load).Select(read => read.To);
+    private IEnumerable<Node> ReadsOf(AccessSlot place) => _graph.UsesOf(place, EdgeKind.Load).Select(read => read.To);
 
-    private IEnumerable<Node> InsertionsInto(Slot place)
+    private IEnumerable<Node> InsertionsInto(AccessSlot place)
     {
         var appended =
             from part in ReadsOf(place).SelectMany(read => read.Parts())

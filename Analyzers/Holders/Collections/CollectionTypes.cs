@@ -22,7 +22,7 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
     /// <summary>Nothing for a type that cannot grow.</summary>
     private static IEnumerable<ITypeSymbol> ElementsOf(ITypeSymbol type) =>
         type is INamedTypeSymbol && Is(type, "collects") && !Is(type, "closed")
-            ? type.SelfAndBases().Where(IsSystem).SelectMany(Shape.ArgumentsOf)
+            ? type.SelfAndBases().Where(IsSystem).SelectMany(ValueShape.ArgumentsOf)
             : [];
 
     /// <summary>A delegate, a comparer and a weak reference keep no value of their type argument.</summary>
@@ -33,12 +33,12 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
             type.TypeKind is TypeKind.Delegate or TypeKind.Pointer
             || onlyTakesValues
             || ModelTable.Shipped.HasTag("empty", type.Name, "*");
-        return keepsNothing ? [] : Shape.ArgumentsOf(type);
+        return keepsNothing ? [] : ValueShape.ArgumentsOf(type);
     }
 
     private static bool IsByteBuilder(ITypeSymbol type) =>
         type is INamedTypeSymbol
-        && type.SelfAndBases().Any(part => HasTag(part, "builds") && Shape.ArgumentsOf(part).All(IsByte));
+        && type.SelfAndBases().Any(part => HasTag(part, "builds") && ValueShape.ArgumentsOf(part).All(IsByte));
 
     private bool HasBuffer(ITypeSymbol element) =>
         ContentsOf(element)
@@ -49,18 +49,20 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
 
     /// <summary>The type, and those in its tuples, tasks and collections.</summary>
     private static List<ITypeSymbol> ContentsOf(ITypeSymbol type) =>
-        Graphs.Closure([type], outer => IsSystem(outer) || Shape.ElementOf(outer) is not null ? PartsOf(outer) : []);
+        Graphs.Closure([type], outer =>
+            IsSystem(outer) || ValueShape.ElementOf(outer) is not null ? PartsOf(outer) : []
+        );
 
     private static bool IsBuffer(ITypeSymbol type, Func<ITypeSymbol, bool> isUnit) =>
         IsByteBuilder(type)
-        || ((type is IArrayTypeSymbol || HasTag(type, "buffers")) && Shape.ArgumentsOf(type).All(isUnit));
+        || ((type is IArrayTypeSymbol || HasTag(type, "buffers")) && ValueShape.ArgumentsOf(type).All(isUnit));
 
     private IEnumerable<ITypeSymbol> MembersOf(ITypeSymbol element) =>
         from part in element.SelfAndBases()
         where !IsSystem(part) && (part.TypeKind != TypeKind.Interface || element.TypeKind == TypeKind.Interface)
         from member in part.GetMembers()
         where member is (IFieldSymbol or IPropertySymbol { IsIndexer: false }) and { IsStatic: false } && IsData(member)
-        select Slot.TypeOf(member)!;
+        select AccessSlot.TypeOf(member)!;
 
     /// <summary>A build sees no private field of another project, and no body. An editor and the tool must list the same places.</summary>
     private bool IsData(ISymbol member) =>

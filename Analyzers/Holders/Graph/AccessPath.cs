@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Graph;
 
 /// <summary>The slots that lead from a value to something inside it, outermost first. Null is the empty path.</summary>
-internal sealed record AccessPath(Slot Head, AccessPath? Rest)
+internal sealed record AccessPath(AccessSlot Head, AccessPath? Rest)
 {
     private readonly int _hash = Head.GetHashCode() * 31 + (Rest?._hash ?? 0);
 
@@ -23,9 +23,9 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
             .Any(parent => SymbolFacts.Same(parent, Head.Field!.ContainingType)) == true;
 
     /// <summary>It leads through the result of a delegate.</summary>
-    public bool HasReturned { get; } = Head == Slot.Returned || Rest?.HasReturned == true;
+    public bool IsBehindCall { get; } = Head == AccessSlot.Returned || Rest?.IsBehindCall == true;
 
-    public IEnumerable<Slot> Slots => Suffixes.Select(suffix => suffix.Head);
+    public IEnumerable<AccessSlot> Slots => Suffixes.Select(suffix => suffix.Head);
 
     public IEnumerable<AccessPath> Suffixes
     {
@@ -37,7 +37,7 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
     }
 
     /// <summary>Adds an outer slot. A recursive type stays finite, because <c>Next.Next.Data</c> becomes <c>Next.Data</c>.</summary>
-    public static AccessPath Prepend(Slot slot, AccessPath? path)
+    public static AccessPath Prepend(AccessSlot slot, AccessPath? path)
     {
         for (var suffix = slot.IsLink ? path : null; suffix is not null; suffix = suffix.Rest)
         {
@@ -60,13 +60,13 @@ internal sealed record AccessPath(Slot Head, AccessPath? Rest)
 /// <summary>A part of a value: a field, a position in a tuple or pair, or a part of a delegate or task.</summary>
 /// <param name="Field">The definition of a field, automatic property, event or captured constructor parameter.</param>
 /// <param name="Position">The position, if it is no field.</param>
-internal sealed record Slot(ISymbol? Field, int Position = 0)
+internal sealed record AccessSlot(ISymbol? Field, int Position = 0)
 {
     /// <summary>What a closure or a running task keeps alive.</summary>
-    public static readonly Slot Captured = new(null, -1);
+    public static readonly AccessSlot Captured = new(null, -1);
 
     /// <summary>What a delegate returns when it is called.</summary>
-    public static readonly Slot Returned = new(null, -2);
+    public static readonly AccessSlot Returned = new(null, -2);
 
     private readonly int _hash = SymbolEqualityComparer.Default.GetHashCode(Field) + Position;
 
@@ -81,24 +81,26 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
 
     public bool IsReadOnly => Field is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { IsReadOnly: true };
 
+    /// <summary>Its class has the members that <c>foreach</c> needs.</summary>
     public bool IsInEnumerator =>
-        Field!
-            .ContainingType.SelfAndBases()
-            .Any(type => type.GetMembers("MoveNext").Concat(type.GetMembers("MoveNextAsync")).Any());
+        MembersOfClass(WellKnownMemberNames.CurrentPropertyName).OfType<IPropertySymbol>().Any()
+        && MembersOfClass(WellKnownMemberNames.MoveNextMethodName)
+            .Concat(MembersOfClass(WellKnownMemberNames.MoveNextAsyncMethodName))
+            .Any(step => step is IMethodSymbol { ReturnsVoid: false });
 
     /// <summary>Whether one class declares both fields.</summary>
-    public bool IsBeside(Slot other) =>
+    public bool IsBeside(AccessSlot other) =>
         SymbolEqualityComparer.Default.Equals(Field!.ContainingType, other.Field!.ContainingType);
 
     /// <summary><c>Node.Next</c> continues the list or tree that starts at <c>Node _head</c>, so both are one holder.</summary>
-    public bool Continues(Slot root) =>
+    public bool Continues(AccessSlot root) =>
         SymbolEqualityComparer.Default.Equals(Type, root.Type)
         && SymbolEqualityComparer.Default.Equals(Field?.ContainingType, root.Type);
 
-    public static Slot Of(ISymbol field) =>
+    public static AccessSlot Of(ISymbol field) =>
         new(((field as IFieldSymbol)?.AssociatedSymbol ?? field).OriginalDefinition);
 
-    public static Slot At(int position) => new(null, position);
+    public static AccessSlot At(int position) => new(null, position);
 
     public static ITypeSymbol? TypeOf(ISymbol? variable) =>
         variable switch
@@ -111,7 +113,7 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
             _ => null,
         };
 
-    public bool Equals(Slot? other) =>
+    public bool Equals(AccessSlot? other) =>
         other is not null
         && _hash == other._hash
         && Position == other.Position
@@ -119,6 +121,9 @@ internal sealed record Slot(ISymbol? Field, int Position = 0)
 
     public override int GetHashCode() => _hash;
 
+    private IEnumerable<ISymbol> MembersOfClass(string name) =>
+        Field!.ContainingType.SelfAndBases().SelectMany(type => type.GetMembers(name));
+
     private static bool HoldsTypeParameter(ITypeSymbol type) =>
-        type is ITypeParameterSymbol || Shape.ArgumentsOf(type).Any(HoldsTypeParameter);
+        type is ITypeParameterSymbol || ValueShape.ArgumentsOf(type).Any(HoldsTypeParameter);
 }

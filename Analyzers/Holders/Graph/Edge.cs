@@ -5,7 +5,7 @@ namespace MemTrace.Analyzers.Holders.Graph;
 /// <summary>One way in which a value gets to another node of the same member.</summary>
 internal sealed record Edge(Node From, Node To, EdgeKind Kind, SyntaxNode Syntax, FlowFunction Function)
 {
-    public Slot? Slot { get; init; }
+    public AccessSlot? Slot { get; init; }
 
     /// <summary>A library member without a model may do this. Nothing shows that it does.</summary>
     public bool IsPossible { get; init; }

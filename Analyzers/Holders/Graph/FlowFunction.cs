@@ -1,5 +1,8 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Graph;
 
@@ -15,9 +18,22 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
     /// <summary>The result, and what is assigned to each <c>out</c> or <c>ref</c> parameter. A lambda has none.</summary>
     public Node?[] Outputs { get; } = new Node?[symbol.Parameters.Length + 1];
 
+    public ControlFlow Control
+    {
+        get => field ??= new(null, null);
+        set;
+    }
+
+    /// <summary>The expressions of its member.</summary>
+    public ExpressionReader Code
+    {
+        get => field ??= new(new(), _ => null);
+        set;
+    }
+
     public List<FlowCall> Calls { get; } = [];
 
-    public Dictionary<Slot, List<Edge>> FieldAccesses { get; } = [];
+    public Dictionary<AccessSlot, List<Edge>> FieldAccesses { get; } = [];
 
     /// <summary>The slices, copies and arrays whose length is a parameter.</summary>
     public Dictionary<SyntaxNode, IParameterSymbol> Lengths { get; } = [];
@@ -43,10 +59,35 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
                 .Distinct(),
         ];
 
+    /// <summary>Starts a question about the paths that run, or avoid, some of its code.</summary>
+    /// <param name="code">The code.</param>
+    /// <param name="known">The value of a simple condition, or null if it goes both ways.</param>
+    public PathSearch AnyOf(IEnumerable<SyntaxNode> code, Func<IOperation, bool?>? known = null) =>
+        new(Control, [.. code]) { Known = test => known is null ? null : Code.Evaluate(test, known) };
+
+    /// <summary>Whether no path leads to some code if conditions have known values.</summary>
+    public bool Skips(SyntaxNode code, Func<IOperation, bool?> known) =>
+        AnyOf([], known).Between(null, code) is null && AnyOf([]).Between(null, code) is not null;
+
+    /// <summary>The value that a condition like the given one has on each path to some code. Null if it can have both.</summary>
+    public bool? ValueOnWayTo(SyntaxNode code, IOperation condition)
+    {
+        return IsRuledOut(true) ? false
+            : IsRuledOut(false) ? true
+            : null;
+
+        bool IsRuledOut(bool value) => Skips(code, test => Code.AreAlike(test, condition) ? value : null);
+    }
+
+    /// <summary>The branches that lead to some code.</summary>
+    public List<Branch> GuardsOf(SyntaxNode code) => AnyOf([]).Between(null, code) ?? [];
+
     /// <summary>Whether it is that function, or a lambda in it.</summary>
     public bool IsIn(FlowFunction outer) => this == outer || Delegate?.Function.IsIn(outer) == true;
 
-    public IParameterSymbol? LengthOf(SyntaxNode code) => Lengths.TryGetValue(code, out var length) ? length : null;
+    /// <summary>The parameter that limits what some code selects. A loop can take all in small pieces.</summary>
+    public IParameterSymbol? LengthOf(SyntaxNode code) =>
+        Lengths.TryGetValue(code, out var length) && !Control.IsInLoop(code) ? length : null;
 
     public IEnumerable<Node> SinksOf(SinkKind kind) => Sinks.Where(node => node.Sink!.Kind == kind);
 }
@@ -65,8 +106,11 @@ internal sealed class FlowCall(IMethodSymbol method, FlowFunction caller, Syntax
 
     public Node?[] Results { get; } = new Node?[method.Parameters.Length + 1];
 
-    /// <summary>For each parameter, the constant that it gets, or null.</summary>
-    public object?[] Constants { get; } = new object?[method.Parameters.Length];
+    /// <summary>For each parameter, the <c>bool</c> constant that it gets, or null.</summary>
+    public bool?[] Flags { get; } = new bool?[method.Parameters.Length];
+
+    /// <summary>For each parameter, whether it gets a length or a range of a few elements.</summary>
+    public bool[] IsSmall { get; } = new bool[method.Parameters.Length];
 
     public bool IsVirtual { get; init; }
 
@@ -74,6 +118,15 @@ internal sealed class FlowCall(IMethodSymbol method, FlowFunction caller, Syntax
 
     /// <summary>The port of the receiver, also for an extension method.</summary>
     public int Self => method.IsExtensionMethod ? 1 : 0;
+
+    public IEnumerable<Node> TaskArguments =>
+        Arguments.OfType<Node>().Where(argument => argument.Shape.Layers.Any(layer => layer.IsAwaitable));
+
+    /// <summary>The constant that a <c>bool</c> parameter of the callee has. Null for any other expression.</summary>
+    public bool? FlagAt(IOperation read) =>
+        read is IParameterReferenceOperation { Parameter: var flag } && SymbolFacts.Same(flag.ContainingSymbol, method)
+            ? Flags[flag.Ordinal]
+            : null;
 
     /// <summary>What the caller gets at a port. From a constructor, it gets the new object.</summary>
     public Node? ValueAt(int port) => port == 0 && IsConstructor ? Arguments[0] : Results[port];

@@ -3,9 +3,9 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Graph;
 
 /// <summary>One value in a function: a parameter, a definition of a variable, or the result of an expression.</summary>
-internal sealed class Node(Shape shape, FlowFunction function, SyntaxNode syntax)
+internal sealed class Node(ValueShape shape, FlowFunction function, SyntaxNode syntax)
 {
-    public Shape Shape => shape;
+    public ValueShape Shape => shape;
 
     public FlowFunction Function => function;
 
@@ -27,6 +27,9 @@ internal sealed class Node(Shape shape, FlowFunction function, SyntaxNode syntax
     public FlowCall? Construction => ArgumentOf.Find(use => use is (Call: { IsConstructor: true }, Port: 0)).Call;
 
     public Allocation Allocation { get; set; }
+
+    /// <summary>The local or parameter, if this is a value of one.</summary>
+    public ISymbol? Variable { get; init; }
 
     /// <summary>The function that this delegate runs, if the delegate is created here.</summary>
     public FlowFunction? Lambda { get; set; }
@@ -62,6 +65,19 @@ internal sealed class Node(Shape shape, FlowFunction function, SyntaxNode syntax
             )
             .Where(term => term != this);
 
+    /// <summary>For a task, the calls that it stands for: <c>Task.WhenAll(SendAsync(copy), flush)</c> has the send, too.</summary>
+    public List<FlowCall> Calls()
+    {
+        return [.. Graphs.Closure([this], TasksIn).Select(task => task.ResultOf?.Call).OfType<FlowCall>()];
+
+        static IEnumerable<Node> TasksIn(Node task) =>
+            task.ResultOf is var (call, _)
+                ? call.TaskArguments
+                : task
+                    .In.Where(edge => edge is { Kind: EdgeKind.Move or EdgeKind.Collect or EdgeKind.Write, Slot: null })
+                    .Select(edge => edge.From);
+    }
+
     /// <summary>This node, and those that its object can come from by assignments.</summary>
     public List<Node> Origins() =>
         Graphs.Closure([this], node => node.In.Where(edge => edge.IsAlias).Select(edge => edge.From));
@@ -96,6 +112,11 @@ internal enum Allocation
 /// <param name="Reason">Why the code is not checked, for <see cref="SinkKind.Unchecked"/>.</param>
 internal sealed record Sink(SinkKind Kind, SyntaxNode Syntax, string? Reason = null)
 {
+    /// <summary>The task that an <c>await</c> waits for.</summary>
+    public Node? Task { get; init; }
+
+    public List<FlowCall> AwaitedCalls() => Task?.Calls() ?? [];
+
     /// <summary>The counter that is changed, or the member that reports or releases.</summary>
     public ISymbol? Counter { get; init; }
 }

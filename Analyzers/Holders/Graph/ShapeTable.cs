@@ -14,8 +14,8 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
         project => project.Compilation.Assembly,
         SymbolEqualityComparer.Default
     );
-    private readonly Dictionary<ITypeSymbol, Shape> _shapes = new(SymbolEqualityComparer.Default);
-    private readonly Dictionary<(Shape, ShapeKind, int), bool> _has = [];
+    private readonly Dictionary<ITypeSymbol, ValueShape> _shapes = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<(ValueShape, ShapeKind, int), bool> _has = [];
     private ILookup<ISymbol, INamedTypeSymbol>? _subtypes;
 
     public static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
@@ -24,7 +24,7 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
             .SelectMany(type => TypesIn(type).Prepend(type))
             .Concat((container as INamespaceSymbol)?.GetNamespaceMembers().SelectMany(TypesIn) ?? []);
 
-    public Shape Of(ITypeSymbol type) =>
+    public ValueShape Of(ITypeSymbol type) =>
         _shapes.TryGetValue(type, out var known) ? known : _shapes[type] = new(type, this);
 
     public SourceProject? ProjectOf(ISymbol symbol) =>
@@ -45,7 +45,7 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
     }
 
     /// <summary>Whether the value is a buffer of that kind, or has one in its elements or members.</summary>
-    public bool Has(Shape shape, ShapeKind buffer, int depth = MaxEntryDepth) =>
+    public bool Has(ValueShape shape, ShapeKind buffer, int depth = MaxEntryDepth) =>
         _has.GetOrCompute((shape, buffer, depth), _ =>
             shape
                 .Contents()
@@ -56,7 +56,7 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
         );
 
     /// <summary>The type of a member, and the classes outside of tests that an interface or abstract type in it stands for.</summary>
-    public IEnumerable<Shape> FormsOf(Shape member) =>
+    public IEnumerable<ValueShape> WithImplementations(ValueShape member) =>
         member
             .Contents()
             .Where(content => content.Shape.Type.IsAbstract)
@@ -65,15 +65,15 @@ internal sealed class ShapeTable(IEnumerable<SourceProject> projects)
             .Prepend(member);
 
     /// <summary>The types of the data in an object. Where its fields are out of sight, its getters and readers stand for them.</summary>
-    private IEnumerable<Shape> MembersOf(Shape shape) =>
+    private IEnumerable<ValueShape> MembersOf(ValueShape shape) =>
         from part in shape.Kind is ShapeKind.Object or ShapeKind.Library ? shape.Type.SelfAndBases() : []
         where HasSource(part) || !IsSystem(part)
         from member in part.GetMembers()
         where !member.IsStatic
-        let type = member is IMethodSymbol method ? ReadBy(method) : Slot.TypeOf(member)
+        let type = member is IMethodSymbol method ? ReadBy(method) : AccessSlot.TypeOf(member)
         where type is not null
         // A method that returns the object's own base type makes another object, as the clone method of a record does.
-        from form in member is IMethodSymbol && shape.DerivesFrom(type) ? [Of(type)] : FormsOf(Of(type))
+        from form in member is IMethodSymbol && shape.DerivesFrom(type) ? [Of(type)] : WithImplementations(Of(type))
         select form;
 
     private ITypeSymbol? ReadBy(IMethodSymbol method) =>

@@ -8,19 +8,19 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <param name="Reason">Why it is not followed further, for <see cref="HolderKind.Unchecked"/>.</param>
 internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null)
 {
-    public Slot? Field { get; } = Kind == HolderKind.Field ? Step.Fact.Write!.Holder!.Head : null;
+    public AccessSlot? Field { get; } = Kind == HolderKind.Field ? Step.Payload.Write!.Holder!.Head : null;
 
     /// <summary>The field is the current element of an enumerator, which the next element replaces.</summary>
     public bool IsCursor =>
-        Step.Fact is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
+        Step.Payload is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
 
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink is null;
 
     /// <summary>What a read of the field gives.</summary>
-    public Fact Stored =>
-        Step.Fact with
+    public PayloadFact Stored =>
+        Step.Payload with
         {
-            Path = AccessPath.Concat(Step.Fact.Write!.Holder!.Rest, Step.Fact.Path),
+            Path = AccessPath.Concat(Step.Payload.Write!.Holder!.Rest, Step.Payload.Path),
             Write = null,
         };
 }

@@ -7,13 +7,13 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>What becomes of bytes that are copied into a buffer, once <see cref="WriteFlow"/> has found where that buffer comes from.</summary>
 internal sealed class BufferFills(Solver solver, FlowGraph graph)
 {
-    private readonly Dictionary<(Slot, Shape), Growth> _growth = [];
+    private readonly Dictionary<(AccessSlot, ValueShape), Growth> _growth = [];
 
     /// <summary>A generic helper seems to insert elements into its <c>T[]</c>. For an array of numbers, that is a copy.</summary>
     public static bool IsGenericCopy(Step step) =>
         step
             is {
-                Fact.Write: { Kind: WriteKind.Insert, Place: null },
+                Payload.Write: { Kind: WriteKind.Insert, Place: null },
                 Node.Shape.IsBuffer: true,
                 CalleeExit.Node.Shape.Kind: ShapeKind.Container
             };
@@ -22,16 +22,16 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
     /// <param name="step">The fill, at the value of the load.</param>
     /// <param name="load">The load of the field.</param>
     /// <param name="write">The same fill, as the field's owner has it.</param>
-    public Fact IntoField(Step step, Edge load, Write write)
+    public PayloadFact IntoField(Step step, Edge load, Write write)
     {
         var growth = _growth.GetOrCompute((load.Slot!, load.To.Shape), _ => BufferGrowth.Of(load, graph));
         if (growth == Growth.Never)
         {
             ReadBack(step, IsSmall(load) ? [] : LaterReads(load));
-            return step.Fact with { Write = write };
+            return step.Payload with { Write = write };
         }
 
-        var stored = PayloadTypes.AsBufferIn(load.To.Shape, step.Fact) with
+        var stored = PayloadTypes.AsBufferIn(load.To.Shape, step.Payload) with
         {
             Path = null,
             Write = write with { Kind = WriteKind.Insert },
@@ -42,7 +42,7 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
     /// <summary>The buffer is created here, or is the array of a new object: <c>var image = new Frame(); page.CopyTo(image.Data);</c>.</summary>
     public void IntoNewObject(Step step)
     {
-        var (node, place, fact) = (step.Node, step.Fact.Write!.Place, step.Fact with { Write = null });
+        var (node, place, fact) = (step.Node, step.Payload.Write!.Place, step.Payload with { Write = null });
         var isMemory = node.Shape.Grows || !(node.Shape.IsOutput || node.In.Exists(edge => edge.IsAlias));
         var hasArray = node.Allocation == Allocation.New && place is { Head.Type: IArrayTypeSymbol, Rest: null };
         if (place is null && isMemory && node.Shape.Layers.Any(layer => layer.IsBuffer))
@@ -61,14 +61,14 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
     /// <summary><c>cache.Read(id, buffer); _log.Add(buffer.ToArray());</c>: a scratch buffer is no holder, but it passes the bytes on.</summary>
     public void ReadBack(Step step, IEnumerable<Node> reads)
     {
-        if (step.Fact is not { Write.Place: null, IsMinor: false, Acquisition: not null })
+        if (step.Payload is not { Write.Place: null, IsMinor: false, Acquisition: not null })
             return;
-        var content = step.Fact.In(Backing.Scratch) with { Write = null };
+        var content = step.Payload.In(Backing.Scratch) with { Write = null };
         foreach (var buffer in reads.Where(read => read.Shape is { IsBuffer: true, IsOutput: false }))
             solver.Add(step, buffer, PayloadTypes.AsBufferIn(buffer.Shape, content));
     }
 
-    private static Fact InNewBuffer(Node buffer, Fact fact) =>
+    private static PayloadFact InNewBuffer(Node buffer, PayloadFact fact) =>
         buffer.Allocation switch
         {
             Allocation.Small => fact with { Extent = Extent.Small },
@@ -84,13 +84,13 @@ internal sealed class BufferFills(Solver solver, FlowGraph graph)
 
     private bool IsSmall(Edge load) => load.To.Shape.IsBuffer && IsAlways(load.Slot!, Allocation.Small);
 
-    private bool IsAlways(Slot field, Allocation allocation) =>
+    private bool IsAlways(AccessSlot field, Allocation allocation) =>
         graph.ValuesOf(field).ToList() is [_, ..] values && values.TrueForAll(value => value.Allocation == allocation);
 
     /// <summary>The value of a load, and those of the later loads of that field from the same object.</summary>
     private static IEnumerable<Node> LaterReads(Edge load) =>
         from read in load.Function.FieldAccesses[load.Slot!]
-        where read.Kind == EdgeKind.Load && read.Syntax.SpanStart >= load.Syntax.SpanStart
+        where read.Kind == EdgeKind.Load && (read == load || load.Function.Control.IsBefore(load.Syntax, read.Syntax))
         where read.From == load.From || read.From.Allocation == Allocation.Static
         select read.To;
 }

@@ -42,7 +42,7 @@ internal sealed class CallbackFlow(Solver solver, FlowGraph graph)
     /// <summary><c>_loop = mailbox.RunAsync(actor.Handle)</c>: a holder's collection calls the delegate after the call that passed it.</summary>
     private static bool IsConsumer(Step step)
     {
-        if (step.Previous is not { Fact.CollectionOf: not null, Node: var collection })
+        if (step.Previous is not { Fact: PayloadFact { CollectionOf: not null }, Node: var collection })
             return false;
 
         // new ActionBlock<Job>(Run) has no body to enter.

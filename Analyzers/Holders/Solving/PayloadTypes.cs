@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.Solving;
 internal sealed class PayloadTypes(ShapeTable shapes)
 {
     /// <summary>The payload of a value that comes from a cache.</summary>
-    public IEnumerable<Fact> In(Shape value, Fact fact)
+    public IEnumerable<PayloadFact> In(ValueShape value, PayloadFact fact)
     {
         var kind = KindIn(value);
         var mayBeEntry = kind == ShapeKind.Bytes || !fact.NeedsBuffer;
@@ -19,14 +19,14 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     }
 
     /// <summary>The payload in a member of an entry. Beside the entry's own buffer, an object without one is only a link.</summary>
-    public IEnumerable<Fact> InMember(Shape member, Fact entry)
+    public IEnumerable<PayloadFact> InMember(ValueShape member, PayloadFact entry)
     {
         var kind = KindIn(entry.Entry!);
         var hasOwnBuffer = shapes.Has(entry.Entry!, kind, depth: 1);
 
         // A tag or a document of a library can return bytes, and may have none.
         return Find(member, entry, kind, part =>
-                shapes.FormsOf(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
+                shapes.WithImplementations(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
             )
             .Select(part =>
                 hasOwnBuffer && entry.Entry!.Kind == ShapeKind.Object && part.Entry?.Kind == ShapeKind.Library
@@ -39,23 +39,27 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     }
 
     /// <summary>The result of <c>entry with { Data = … }</c>. It is still payload if another member has some.</summary>
-    public IEnumerable<Fact> Without(Slot replaced, Fact entry)
+    public IEnumerable<PayloadFact> Without(AccessSlot replaced, PayloadFact entry)
     {
         var stored = entry
             .Entry!.Type.SelfAndBases()
             .SelectMany(type => type.GetMembers())
             .OfType<IFieldSymbol>()
             .Where(field => !field.IsStatic);
-        return stored.Any(field => Slot.Of(field) != replaced && InMember(shapes.Of(field.Type), entry).Any())
+        return stored.Any(field => AccessSlot.Of(field) != replaced && InMember(shapes.Of(field.Type), entry).Any())
             ? [entry]
             : [];
     }
 
     /// <summary>The fact as a node of that shape has it. None if the node cannot have it.</summary>
-    public IEnumerable<Fact> Adapt(Fact fact, Shape node) =>
+    public IEnumerable<FlowFact> Adapt(FlowFact fact, ValueShape node) =>
+        fact is PayloadFact { Write: null } payload ? AdaptPayload(payload, node)
+        : fact.Write is not null || Fits(fact, node) ? new[] { fact }
+        : [];
+
+    private IEnumerable<PayloadFact> AdaptPayload(PayloadFact fact, ValueShape node) =>
         fact switch
         {
-            { Write: not null } => [fact],
             { Path: null, Content: Content.Unknown } when !node.Holds(ShapeKind.Any) => In(node, fact),
             { Path: null, Entry: { } entry } when CastOf(entry, node) is { } target => Cast(fact, target),
             { Path: null, Content: Content.Bytes } when node is { Kind: ShapeKind.Object, IsOutput: true } =>
@@ -70,7 +74,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         };
 
     /// <summary>Whether a library that reads the value gets the payload. A stream class of the project delivers the payload that it has.</summary>
-    public bool IsReadable(Fact fact, Shape value) =>
+    public bool IsReadable(PayloadFact fact, ValueShape value) =>
         fact switch
         {
             { Path: null, Content: Content.Bytes or Content.Text } => true,
@@ -80,7 +84,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         };
 
     /// <summary>The fact for bytes that become the buffer in a value of that shape.</summary>
-    public static Fact AsBufferIn(Shape value, Fact fact)
+    public static PayloadFact AsBufferIn(ValueShape value, PayloadFact fact)
     {
         var (path, buffer) = value.Contents().FirstOrDefault(content => content.Shape.IsBuffer);
         var isText = buffer is null ? fact.Content == Content.Text : buffer.Kind == ShapeKind.Text;
@@ -88,7 +92,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     }
 
     /// <summary>The type that an entry is cast to, as in <c>(Page)cache.Lookup(id)</c>. Null if the node's type says nothing new.</summary>
-    private static Shape? CastOf(Shape entry, Shape node)
+    private static ValueShape? CastOf(ValueShape entry, ValueShape node)
     {
         var target = node.Layers[^1];
         var isOtherType =
@@ -98,23 +102,28 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     }
 
     /// <summary>An entry whose declared type shows no payload can be cast to a class with some, or to one without.</summary>
-    private IEnumerable<Fact> Cast(Fact fact, Shape target) =>
+    private IEnumerable<PayloadFact> Cast(PayloadFact fact, ValueShape target) =>
         shapes.Has(fact.Entry!, KindIn(fact.Entry!)) ? [fact]
         : MayHave(target, KindIn(fact.Entry!)) ? [fact with { Entry = target }]
         : [];
 
     /// <summary>A cache can lend its entries as a marker interface, so the classes that implement it count too.</summary>
-    private bool MayHave(Shape value, ShapeKind buffer) =>
+    private bool MayHave(ValueShape value, ShapeKind buffer) =>
         shapes.Has(value, buffer)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
 
     /// <summary>Strings are payload only where nothing else can be.</summary>
-    private ShapeKind KindIn(Shape value) =>
+    private ShapeKind KindIn(ValueShape value) =>
         MayHave(value, ShapeKind.Bytes) ? ShapeKind.Bytes
         : shapes.Has(value, ShapeKind.Any, depth: 1) ? ShapeKind.Any
         : ShapeKind.Text;
 
-    private IEnumerable<Fact> Find(Shape value, Fact fact, ShapeKind kind, Func<Shape, bool> isEntry)
+    private IEnumerable<PayloadFact> Find(
+        ValueShape value,
+        PayloadFact fact,
+        ShapeKind kind,
+        Func<ValueShape, bool> isEntry
+    )
     {
         foreach (var (path, part) in value.Contents())
         {
@@ -148,20 +157,18 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         }
     }
 
-    private static bool Fits(Fact fact, Shape node) =>
+    private static bool Fits(FlowFact fact, ValueShape node) =>
         node.Holds(ShapeKind.Any)
         || fact switch
         {
             { Path.Head.Field: { } field } => node.MayBe(field.ContainingType),
             { Path.Head.Position: >= 0 } => node.Holds(ShapeKind.Tuple),
             { Path: not null } => Array.Exists(node.Layers, layer =>
-                layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || IsAwaitable(layer.Type)
+                layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || layer.IsAwaitable
             ),
-            { IsSize: true } => node.Holds(ShapeKind.Number) || node.Disposal is not null,
-            { Entry: { } entry } => node.MayBe(entry.Type),
-            _ => node.Holds(fact.Content == Content.Text ? ShapeKind.Text : ShapeKind.Bytes)
+            SizeFact => node.Holds(ShapeKind.Number) || node.Disposal is not null,
+            PayloadFact { Entry: { } entry } => node.MayBe(entry.Type),
+            _ => node.Holds(fact is PayloadFact { Content: Content.Text } ? ShapeKind.Text : ShapeKind.Bytes)
                 || node.Holds(ShapeKind.Library),
         };
-
-    private static bool IsAwaitable(ITypeSymbol type) => !type.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;
 }

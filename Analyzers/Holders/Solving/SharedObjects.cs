@@ -28,7 +28,7 @@ internal sealed class SharedObjects(FlowGraph graph)
     public bool IsPermanent(Arrival arrival)
     {
         var field = arrival.Field!;
-        var isFilledInPlace = arrival.Step.Fact.Write is { Kind: WriteKind.Insert } or { Holder.Rest: not null };
+        var isFilledInPlace = arrival.Step.Payload.Write is { Kind: WriteKind.Insert } or { Holder.Rest: not null };
         var isCollection =
             graph.Shapes.Of(field.Type!) is
             { Kind: ShapeKind.Container or ShapeKind.Object, Type.IsReferenceType: true };
@@ -41,9 +41,9 @@ internal sealed class SharedObjects(FlowGraph graph)
     }
 
     /// <summary>The values that the holder's object starts as, each with the payload as it lies in that object.</summary>
-    public IEnumerable<(Node Origin, Fact Content)> OriginsOf(Arrival arrival, Fact content)
+    public IEnumerable<(Node Origin, PayloadFact Content)> OriginsOf(Arrival arrival, PayloadFact content)
     {
-        var (field, holder) = (arrival.Field!, arrival.Step.Fact.Write!.Holder!);
+        var (field, holder) = (arrival.Field!, arrival.Step.Payload.Write!.Holder!);
         if (holder.Rest?.Suffixes.FirstOrDefault(path => path.Head.Field is not null) is not { } inner)
         {
             var starts = IsPermanent(arrival) ? StartsOf(field) : [];
@@ -56,19 +56,23 @@ internal sealed class SharedObjects(FlowGraph graph)
         // JobQueue<T>(Channel<T> channel) can share its own collection with a JobWorker<T>.
         return OfGenericClass(field, At(inner)).Concat(InOtherServices(StartsOf(inner.Head), At(inner.Rest)));
 
-        Fact At(AccessPath? place) => content with { Path = AccessPath.Concat(place, arrival.Step.Fact.Path) };
+        PayloadFact At(AccessPath? place) =>
+            content with
+            {
+                Path = AccessPath.Concat(place, arrival.Step.Payload.Path),
+            };
     }
 
     /// <summary>A program without a service container can have many queues of plain buffers, so those need not be one.</summary>
-    private IEnumerable<(Node, Fact)> InOtherServices(List<Node> starts, Fact content) =>
+    private IEnumerable<(Node, PayloadFact)> InOtherServices(List<Node> starts, PayloadFact content) =>
         from other in starts.SelectMany(InjectedLike)
         select (other, content with { IsPossible = content.IsPossible || content is { Path: null, Entry: null } });
 
-    private List<Node> StartsOf(Slot field) =>
+    private List<Node> StartsOf(AccessSlot field) =>
         [.. StartsOf(graph.UsesOf(field, EdgeKind.Write).Select(write => write.From), edge => edge.KeepsObject)];
 
     /// <summary>The field may have the object itself, or a collection of such objects.</summary>
-    private IEnumerable<(Node, Fact)> OfGenericClass(Slot field, Fact content)
+    private IEnumerable<(Node, PayloadFact)> OfGenericClass(AccessSlot field, PayloadFact content)
     {
         var type = content.Path!.Head.Field!.ContainingType;
         return from start in type.IsReferenceType ? StartsOf(graph.ValuesOf(field), edge => edge.PassesObject) : []
@@ -107,7 +111,7 @@ internal sealed class SharedObjects(FlowGraph graph)
         select other;
 
     /// <summary>A channel, its reader and its writer are one service. So are a generic class and its interfaces.</summary>
-    private static bool AreOneService(Shape one, Shape other)
+    private static bool AreOneService(ValueShape one, ValueShape other)
     {
         var areRelated =
             one.Kind == ShapeKind.Object

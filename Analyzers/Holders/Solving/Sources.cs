@@ -8,11 +8,10 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Finds the members that return cached bytes, and starts a flow at each call of one.</summary>
 internal sealed class Sources(FlowGraph graph, Solver solver)
 {
-    /// <summary>Each source, with the port of its payload.</summary>
-    public List<(IMethodSymbol Method, int Port)> Members { get; } = [];
+    public List<Source> Members { get; } = In(graph);
 
     /// <summary>The types of the entry objects that are lent.</summary>
-    public HashSet<Shape> Entries { get; } = [];
+    public HashSet<ValueShape> Entries { get; } = [];
 
     /// <summary>An interface comes before its implementations, so that a call through it is named after it.</summary>
     public static List<Source> In(FlowGraph graph)
@@ -22,21 +21,27 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
             from method in CandidatesIn(project)
             from port in project.SourcePorts(method)
             let contract = project.ContractOf(method).At(port)
-            select new Source(method, port, contract.Lends, Tracks: contract.Tracks is not null);
+            select new Source(method, port, contract.Lends, Tracks: contract.Tracks is not null)
+            {
+                IsGrowingOnly = project.Contracts?.LendsGrowingOnly(method, port - 1) == true,
+            };
         return [.. sources.Distinct().OrderBy(source => !source.Method.IsAbstract)];
     }
 
     public void StartAtCalls()
     {
         var started = new HashSet<Node>();
-        foreach (var (method, port, lends, tracks) in In(graph))
+        foreach (var source in Members)
         {
-            Members.Add((method, port));
-            var scope = new SourceScope(method) { IsAnnotated = lends || tracks };
-            var origin = new Fact { IsCopy = tracks && !lends, NeedsBuffer = !scope.IsAnnotated };
+            var (method, port, scope) = (source.Method, source.Port, new SourceScope(source));
+            var origin = new PayloadFact
+            {
+                IsCopy = source is { Tracks: true, Lends: false },
+                NeedsBuffer = !source.IsAnnotated,
+            };
             foreach (var call in graph.CallsOf(method).Concat(graph.CallersOf(method)))
             {
-                var isChecked = scope.IsAnnotated || call.Caller.Project.ChecksLibraryCaches;
+                var isChecked = source.IsAnnotated || call.Caller.Project.ChecksLibraryCaches;
                 if (isChecked && call.ValueAt(port) is { } result && started.Add(result))
                     StartAt(scope, result, origin with { Acquisition = new(call.Syntax, call.Caller) });
             }
@@ -44,9 +49,9 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
     }
 
     /// <summary><c>_pages.Remove(id, out var old); _bytes -= old.Size; Evicted(old);</c>: a cache with a counter is a counted holder too.</summary>
-    public void StartAtEvictions(Slot storage, IMethodSymbol lender)
+    public void StartAtEvictions(AccessSlot storage, Source lender)
     {
-        var scope = new SourceScope(lender) { IsAnnotated = true, IsEviction = true };
+        var scope = new SourceScope(lender) { IsEviction = true };
         var starts =
             from function in graph.UsesOf(storage, EdgeKind.Load).Select(read => read.Function).Distinct()
             where function.SinksOf(SinkKind.Subtract).Any()
@@ -71,13 +76,13 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
             .OfType<IMethodSymbol>()
             .Concat(project.ChecksLibraryCaches ? LibraryCaches.SourcesIn(project.Compilation) : []);
 
-    private void StartAt(SourceScope scope, Node result, Fact origin)
+    private void StartAt(SourceScope scope, Node result, PayloadFact origin)
     {
         // Nothing says which strings of a tracked object are its bulk data.
         var isTrackedObject = origin.IsCopy && result.Shape.Contents().Any(content => !IsSystem(content.Shape.Type));
         origin = origin with
         {
-            IsTracked = isTrackedObject && IsKnownToPaths(scope.Source, result.Function.Project),
+            IsTracked = isTrackedObject && EngineChoice.PathsKnow(scope.Source, result.Function.Project, graph.Shapes),
             IsPossible = isTrackedObject && !graph.Shapes.Has(result.Shape, ShapeKind.Bytes),
         };
         foreach (var fact in solver.Types.In(result.Shape, origin))
@@ -87,10 +92,4 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
             solver.Start(scope, result, fact);
         }
     }
-
-    /// <summary>Of another project's annotation lines, the path engine knows only those about that project's own members.</summary>
-    private bool IsKnownToPaths(IMethodSymbol source, SourceProject caller) =>
-        (graph.Shapes.ProjectOf(source) ?? caller) == caller
-        || caller.Contracts?.IsOnlyAnnotated(source) == false
-        || caller.Contracts?.HasImportedLine(source) == true;
 }

@@ -1,16 +1,18 @@
 using MemTrace.Analyzers.Holders.Graph;
-using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
 /// <summary>A fact at a node, and the first way by which the solver came to it.</summary>
-internal sealed class Step(Scope scope, Node node, Fact fact, Step? previous)
+internal sealed class Step(Scope scope, Node node, FlowFact fact, Step? previous)
 {
     public Scope Scope => scope;
 
     public Node Node { get; } = node;
 
-    public Fact Fact => fact;
+    public FlowFact Fact => fact;
+
+    /// <summary>The fact of a step that leads to a write or an arrival. A size leads to neither.</summary>
+    public PayloadFact Payload => (PayloadFact)fact;
 
     /// <summary>Null at the start of the scope.</summary>
     public Step? Previous { get; } = previous;
@@ -39,31 +41,31 @@ internal sealed class Step(Scope scope, Node node, Fact fact, Step? previous)
         }
     }
 
+    /// <summary>At an <c>await</c>: the awaited call has got the bytes. Otherwise only a variable has them.</summary>
+    public bool IsInAwaitedTask => Edge?.Slot == AccessSlot.Captured;
+
     public Identity Identity => new(scope, fact.Acquisition);
 }
 
 /// <summary>Some bytes as one function knows them. Their aliases, their carriers and their sizes all have this identity.</summary>
-internal readonly record struct Identity(Scope Scope, Acquisition? Acquisition);
+internal readonly record struct Identity(Scope Scope, PayloadOrigin? Acquisition);
 
 /// <summary>The steps that follow from one start.</summary>
 internal abstract class Scope;
 
 /// <summary>The flow from the calls of a member that returns cached bytes.</summary>
-internal sealed class SourceScope(IMethodSymbol source) : Scope
+internal sealed class SourceScope(Source source) : Scope
 {
-    public IMethodSymbol Source => source;
-
-    /// <summary>The path engine knows only the members that have an attribute or an annotation line.</summary>
-    public required bool IsAnnotated { get; init; }
+    public Source Source => source;
 
     /// <summary>The flow starts inside the cache, where it subtracts an entry of the storage that the source returns from.</summary>
     public bool IsEviction { get; init; }
 }
 
 /// <summary>The flow from the reads of a field that holds payload.</summary>
-internal sealed class HolderScope(Slot holder) : Scope
+internal sealed class HolderScope(AccessSlot holder) : Scope
 {
-    public Slot Holder => holder;
+    public AccessSlot Holder => holder;
 }
 
 /// <summary>What a function does with one fact at one port. It is computed once, and applied to each caller.</summary>

@@ -1,28 +1,23 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Ir;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
 /// <summary>What each kind of edge makes of a fact.</summary>
-internal sealed class Transfer(PayloadTypes types)
+internal sealed class Transfer(PayloadTypes types, FlowGraph graph)
 {
-    public IEnumerable<Fact> Apply(Edge edge, Fact fact)
+    public IEnumerable<FlowFact> Apply(Edge edge, FlowFact fact) =>
+        fact is not PayloadFact payload ? SizeTransfer.Apply(edge, (SizeFact)fact)
+        : SizeTransfer.Measure(edge, payload) is { } size ? [size]
+        : edge.To.Shape.Kind == ShapeKind.Number ? []
+        : OfPayload(edge, payload)
+            .Select(next => IsParsedText(next, edge) ? next with { Extent = Extent.Parsed } : next);
+
+    private IEnumerable<PayloadFact> OfPayload(Edge edge, PayloadFact fact)
     {
-        if (fact.IsSize)
-            return OfSize(edge, fact);
-        if (edge.To.Shape.Kind == ShapeKind.Number)
-            return IsMeasured(edge, fact)
-                ? [new(Content.Size) { Acquisition = fact.Acquisition, Unit = UnitOf(edge) }]
-                : [];
-
-        // job.Room.Dispose(): a reservation beside the payload stands for its size.
-        if (edge.Kind == EdgeKind.Load && fact.Path is { } path && path.Head != edge.Slot && edge.To.IsReservation())
-            return [new(Content.Size) { Acquisition = fact.Acquisition, Unit = 1 }];
-
-        var next = fact with { IsPossible = fact.IsPossible || edge.IsPossible };
+        var next = edge.IsPossible || graph.SkipsAssignment(edge) ? fact with { IsPossible = true } : fact;
         if (fact.IsShared && !edge.KeepsObject)
             next = next with { CollectionOf = null, IsUnderConstruction = false };
         var head = fact.Path?.Head;
@@ -34,26 +29,18 @@ internal sealed class Transfer(PayloadTypes types)
                 next
             ),
             EdgeKind.Collect when head is null || head != edge.Slot => [next],
-            EdgeKind.Await when head != Slot.Captured => [next],
+            EdgeKind.Await when head != AccessSlot.Captured => [next],
             EdgeKind.Load when head == edge.Slot => [next with { Path = fact.Path!.Rest }],
             EdgeKind.Load when fact is { Path: null, Entry: not null } && IsMemberOf(edge.Slot!, fact.Entry) =>
                 types.InMember(edge.To.Shape, next),
             EdgeKind.Wrap => [next with { Path = AccessPath.Prepend(edge.Slot!, fact.Path) }],
-            EdgeKind.Capture when !fact.IsDeferred => [next with { Path = new(Slot.Captured, null) }],
+            EdgeKind.Capture when !fact.IsDeferred => [next with { Path = new(AccessSlot.Captured, null) }],
             EdgeKind.Flatten when !fact.IsDeferred && fact.Content != Content.Unknown =>
             [
                 PayloadTypes.AsBufferIn(edge.To.Shape, next),
             ],
-            EdgeKind.Write =>
-            [
-                next with
-                {
-                    Write = edge.Slot is null
-                        ? new(WriteKind.Insert, null)
-                        : new(WriteKind.Assign, new(edge.Slot, null)),
-                },
-            ],
-            EdgeKind.Invoke => [Invocation(edge, next)],
+            EdgeKind.Write or EdgeKind.Invoke => [next with { Write = Write.By(edge) }],
+
             EdgeKind.Member when fact is { Path: null, Entry: not null } => types.InMember(edge.To.Shape, next),
             EdgeKind.View or EdgeKind.Copy or EdgeKind.Fill when types.IsReadable(fact, edge.From.Shape) =>
             [
@@ -63,41 +50,40 @@ internal sealed class Transfer(PayloadTypes types)
         };
     }
 
+    /// <summary>What a fact is in a callee, which knows nothing of its caller.</summary>
+    public static FlowFact Into(FlowFact fact) =>
+        fact is PayloadFact payload
+            ? payload with
+            {
+                Acquisition = null,
+                MaxLength = null,
+            }
+            : fact with
+            {
+                Acquisition = null,
+            };
+
     /// <summary>What a fact is after a call. In <c>reader.ReadBytes(16)</c>, a constant decides how much the callee takes.</summary>
-    public static Fact OutOf(FlowCall call, Step exit)
+    public static FlowFact OutOf(FlowCall call, Step exit, Step? argument = null)
     {
-        var fact = exit.Fact with { MaxLength = null };
-        if (
-            exit.Fact.MaxLength is not { } limit
-            || !SymbolFacts.Same(limit.ContainingSymbol, exit.Node.Function.Symbol)
-        )
+        if (exit.Fact is not PayloadFact returned)
+            return exit.Fact;
+
+        var fact = returned with { MaxLength = argument?.Payload.MaxLength };
+        if (returned.MaxLength is not { } limit || !SymbolFacts.Same(limit.ContainingSymbol, exit.Node.Function.Symbol))
             return fact;
-        var isSmall = call.Constants[limit.Ordinal] is > 0 and <= Constants.MaxSmallLength;
-        return isSmall && fact.Extent < Extent.Small ? fact with { Extent = Extent.Small } : fact;
+        return call.IsSmall[limit.Ordinal] && fact.Extent < Extent.Small ? fact with { Extent = Extent.Small } : fact;
     }
 
-    private static bool IsMemberOf(Slot slot, Shape entry) =>
+    private static bool IsMemberOf(AccessSlot slot, ValueShape entry) =>
         slot.Field is { } field && entry.MayBe(field.ContainingType);
 
-    private static Fact Invocation(Edge edge, Fact fact) =>
-        fact with
-        {
-            Write = new(WriteKind.Invoke, new(edge.Slot!, null)),
-        };
+    /// <summary>A function that returns the text of a piece is a parser: <c>return GetString(page, offset, length);</c>.</summary>
+    private static bool IsParsedText(PayloadFact fact, Edge edge) =>
+        fact is { Content: Content.Text, Extent: Extent.Piece or Extent.Limited, IsCopy: true }
+        && edge.To.Function.Outputs.Contains(edge.To);
 
-    /// <summary>A number that is stored beside payload, as in <c>item.Size</c>, may be its size.</summary>
-    private static bool IsMeasured(Edge edge, Fact fact) =>
-        fact.Path?.Head != Slot.Captured
-        && !fact.IsUnderConstruction
-        && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
-
-    private static byte UnitOf(Edge measure) =>
-        measure.From.Shape.Kind == ShapeKind.Container
-        && measure.To.ResultOf?.Call.Method.MethodKind == MethodKind.PropertyGet
-            ? Fact.WholeBuffers
-            : measure.From.Shape.ElementSize;
-
-    private static Fact OfBuffer(Edge edge, Fact fact)
+    private static PayloadFact OfBuffer(Edge edge, PayloadFact fact)
     {
         var isCopied = edge.Kind != EdgeKind.View;
         var narrowsCopy =
@@ -115,31 +101,4 @@ internal sealed class Transfer(PayloadTypes types)
             Write = edge.Kind == EdgeKind.Fill ? new(WriteKind.Fill, null) : null,
         };
     }
-
-    /// <summary>A size goes through arithmetic, tuples, tasks and delegates. It is not followed into fields.</summary>
-    private static IEnumerable<Fact> OfSize(Edge edge, Fact size) =>
-        edge.Kind switch
-        {
-            EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
-            EdgeKind.Measure =>
-            [
-                size with
-                {
-                    Path = null,
-                    Unit = size.Unit == Fact.WholeBuffers ? (byte)0 : size.Unit,
-                },
-            ],
-            EdgeKind.Scale => [size with { Unit = (byte)(edge.Factor == size.Unit ? 1 : 0) }],
-            EdgeKind.Negate =>
-            [
-                size with
-                {
-                    Content = size.Content == Content.Size ? Content.NegatedSize : Content.Size,
-                },
-            ],
-            EdgeKind.Wrap when size.Path is null => [size with { Path = new(edge.Slot!, null) }],
-            EdgeKind.Load when size.Path?.Head == edge.Slot => [size with { Path = null }],
-            EdgeKind.Invoke => [Invocation(edge, size)],
-            _ => [],
-        };
 }

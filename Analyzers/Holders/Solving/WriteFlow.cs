@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
@@ -20,17 +19,17 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
 
     public void Continue(Step step)
     {
-        var (node, write) = (step.Node, step.Fact.Write!);
+        var (node, write) = (step.Node, step.Payload.Write!);
         if (BufferFills.IsGenericCopy(step))
         {
-            solver.Add(step, node, step.Fact with { IsCopy = true, Write = new(WriteKind.Fill, null) });
+            solver.Add(step, node, step.Payload with { IsCopy = true, Write = new(WriteKind.Fill, null) });
             return;
         }
 
         var owners = write
             .Place?.Suffixes.TakeWhile(path => path != write.OwnField)
             .Count(path => path.Head.Field is not null);
-        var storesDelegate = write.Holder is not null && step.Fact.IsDeferred;
+        var storesDelegate = write.Holder is not null && step.Payload.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
         var isInCache = write.Place is { Head: var outermost } && solver.IsStorage(outermost);
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
@@ -44,7 +43,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         if (isRemovedElement && owners > 0 && write.OwnField is not null)
             Keep(
                 GetsNewObject(write.Place!.Head)
-                    ? new(step.Scope, node, step.Fact with { IsPossible = true }, step)
+                    ? new(step.Scope, node, step.Payload with { IsPossible = true }, step)
                     : step
             );
 
@@ -67,15 +66,15 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
                 edge is { Kind: EdgeKind.Collect or EdgeKind.Write, Slot: null }
                 && step.Node.Shape.Kind != ShapeKind.Object
                 && write.OwnField is not null;
-            Fact? next = edge.Kind switch
+            PayloadFact? next = edge.Kind switch
             {
-                _ when edge.IsAlias || sharesElement => step.Fact with
+                _ when edge.IsAlias || sharesElement => step.Payload with
                 {
-                    IsPossible = step.Fact.IsPossible || edge.IsPossible,
+                    IsPossible = step.Payload.IsPossible || edge.IsPossible,
                 },
-                EdgeKind.Load when edge.Slot != Slot.Captured => IntoSlot(step, edge),
+                EdgeKind.Load when edge.Slot != AccessSlot.Captured => IntoSlot(step, edge),
                 EdgeKind.Write or EdgeKind.Wrap when write.GoesThroughFirstSlot && write.Place!.Head == edge.Slot =>
-                    step.Fact with
+                    step.Payload with
                     {
                         Write = write with { Place = write.Place.Rest },
                     },
@@ -91,7 +90,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
     }
 
     /// <summary><c>new Job(new Draft())</c>: nothing else may refer to the object in that field.</summary>
-    private bool GetsNewObject(Slot field) =>
+    private bool GetsNewObject(AccessSlot field) =>
         field.Field is not null
         && graph
             .ValuesOf(field)
@@ -109,16 +108,16 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         && !step.Node.IsFromSource()
         && solver.Enter(step, call, callee => callee.Outputs[port]);
 
-    private Fact IntoSlot(Step step, Edge load)
+    private PayloadFact IntoSlot(Step step, Edge load)
     {
-        var inner = step.Fact.Write!;
+        var inner = step.Payload.Write!;
         var write = inner with { Place = AccessPath.Prepend(load.Slot!, inner.Place) };
         var fillsField = inner is { Kind: WriteKind.Fill, Holder: null } && load.Slot!.Field is not null;
-        return fillsField ? _fills.IntoField(step, load, write) : step.Fact with { Write = write };
+        return fillsField ? _fills.IntoField(step, load, write) : step.Payload with { Write = write };
     }
 
     /// <summary>What the node has after the write.</summary>
-    private static Fact Written(Fact fact) =>
+    private static PayloadFact Written(PayloadFact fact) =>
         fact with
         {
             Write = null,
@@ -131,7 +130,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         if (write.Kind == WriteKind.Fill)
             _fills.IntoNewObject(step);
         else
-            solver.Add(step, node, Written(step.Fact));
+            solver.Add(step, node, Written(step.Payload));
 
         // new Appender(_queue).Add(copy): the constructor says which object is in the slot.
         if (write.GoesThroughFirstSlot && node.Construction is { } call)
@@ -147,7 +146,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         if (write.Kind == WriteKind.Fill)
             _fills.ReadBack(step, [step.Node]);
         else if (isWriteOfConstructor)
-            solver.Add(step, step.Node, Written(step.Fact) with { IsUnderConstruction = true });
+            solver.Add(step, step.Node, Written(step.Payload) with { IsUnderConstruction = true });
 
         // sink.Accept(copy) changes a service, which callers out of sight may keep. context.Body = copy only fills the caller's data.
         var isPrivateState = write.OwnField?.Head.Field!.DeclaredAccessibility == Accessibility.Private;
@@ -164,11 +163,11 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         // app.MapPost("/", (Channel<Job> jobs) => jobs.Writer.TryWrite(job)): no field has that queue.
         var isInjectedQueue =
             step.Node.Function.IsLambda && (step.Node.Shape.IsChannel || step.Node.Shape.IsConcurrent);
-        if (isInjectedQueue && step.Fact is { Write.Holder: null, IsMinor: false })
+        if (isInjectedQueue && step.Payload is { Write.Holder: null, IsMinor: false })
             solver.Arrivals.Add(new(step, HolderKind.Unchecked, "a queue that a library passes in keeps them"));
 
         if (
-            step.Fact.Write
+            step.Payload.Write
                 is not { Kind: not WriteKind.Fill, Holder.Head.Field: { ContainingType.IsRefLikeType: false } field }
             || !graph.Shapes.HasSource(field)
         )

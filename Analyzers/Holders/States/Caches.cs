@@ -2,35 +2,30 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Knows the caches' own memory: their storage, their entries, and the links between those.</summary>
 /// <param name="graph">The code.</param>
-/// <param name="sources">The annotated members, each with the port of its payload.</param>
+/// <param name="sources">The members that return cached bytes.</param>
 /// <param name="entries">The types of the entry objects that are lent.</param>
-internal sealed class Caches(
-    FlowGraph graph,
-    IReadOnlyList<(IMethodSymbol Method, int Port)> sources,
-    IReadOnlyCollection<Shape> entries
-)
+internal sealed class Caches(FlowGraph graph, IReadOnlyList<Source> sources, IReadOnlyCollection<ValueShape> entries)
 {
     private readonly StorageSearch _search = new(graph);
     private readonly Dictionary<Step, bool> _stores = [];
 
     /// <summary>Each collection in which a cache has its entries, with a member that lends them.</summary>
-    public IEnumerable<(Slot Storage, IMethodSymbol Lender)> Lenders =>
+    public IEnumerable<(AccessSlot Storage, Source Lender)> Lenders =>
         from stored in Storage
         where IsInCache(stored.Key) && IsCollection(stored.Key)
-        from source in stored.Where(Lends).Take(1)
-        select (stored.Key, source.Method);
+        from source in stored.Where(IsLenderInSight).Take(1)
+        select (stored.Key, source);
 
     /// <summary>The fields that the sources return from, each with those sources.</summary>
-    private ILookup<Slot, (IMethodSymbol Method, int Port)> Storage =>
+    private ILookup<AccessSlot, Source> Storage =>
         field ??= sources
-            .SelectMany(source => _search.FieldsBehind(source.Method, source.Port), (source, slot) => (source, slot))
+            .SelectMany(source => _search.FieldsBehind(source), (source, slot) => (source, slot))
             .ToLookup(pair => pair.slot, pair => pair.source);
 
     /// <summary>The classes that have a source and its storage. One that forwards another source is a cache only with data of its own.</summary>
@@ -39,42 +34,44 @@ internal sealed class Caches(
             from stored in Storage
             let owner = stored.Key.Field!.ContainingType
             where DeclaresSource(owner)
-            let isOfWrapper = stored.All(source => _search.Forwards(source.Method, source.Port))
+            let isOfWrapper = stored.All(source => _search.Forwards(source))
             where !isOfWrapper || (HasData(stored.Key) && !IsInjected(stored.Key))
             select owner,
             SymbolEqualityComparer.Default
         );
 
     /// <summary>The cache itself declares the field. An object of a nested class may be kept anywhere.</summary>
-    public bool IsStorage(Slot slot) => Storage.Contains(slot) && Classes.Contains(slot.Field!.ContainingType);
+    public bool IsStorage(AccessSlot slot) => Storage.Contains(slot) && Classes.Contains(slot.Field!.ContainingType);
 
     /// <summary>Whether a source returns from the field, or an entry has it.</summary>
-    public bool Declares(Slot slot) => Storage.Contains(slot) || IsInEntry(slot);
+    public bool IsStorageOrInEntry(AccessSlot slot) => Storage.Contains(slot) || IsInEntry(slot);
 
     /// <summary>The classes whose storage has the same entry objects as a collection. Plain buffers could be any bytes.</summary>
-    public IEnumerable<INamedTypeSymbol> WithEntriesOf(Slot collection) =>
+    public IEnumerable<INamedTypeSymbol> WithEntriesOf(AccessSlot collection) =>
         from stored in Storage
         where RecordsIn(stored.Key).Intersect(RecordsIn(collection)).Any()
         select stored.Key.Field!.ContainingType;
 
     /// <summary>The field of a cache through which the bytes go into an injected service. Null if they stay in the cache's own objects.</summary>
-    public Slot? ServiceOf(Arrival arrival) =>
+    public AccessSlot? ServiceOf(Arrival arrival) =>
         Storage.Contains(arrival.Field!) || IsInEntry(arrival.Field!)
             ? null
-            : arrival.Step.Fact.Write!.Place!.Slots.FirstOrDefault(IsService);
+            : arrival.Step.Payload.Write!.Place!.Slots.FirstOrDefault(IsService);
 
     /// <summary>For an insertion into a .NET collection of a cache that is not its storage, the collections that the cache lends from.</summary>
-    public List<Slot> StorageBeside(Arrival arrival)
+    public List<AccessSlot> StorageBeside(Arrival arrival)
     {
         var list = arrival.Field!;
         var isInsertion =
-            arrival.Step.Fact.Write!.Kind == WriteKind.Insert && list.Type is INamedTypeSymbol type && IsSystem(type);
+            arrival.Step.Payload.Write!.Kind == WriteKind.Insert
+            && list.Type is INamedTypeSymbol type
+            && IsSystem(type);
         if (!isInsertion || !IsInCache(list) || Storage.Contains(list))
             return [];
         var lenders = Storage
             .Where(stored => list.IsBeside(stored.Key))
             .SelectMany(stored => stored)
-            .Where(Lends)
+            .Where(IsLenderInSight)
             .ToList();
         return
         [
@@ -89,7 +86,7 @@ internal sealed class Caches(
 
     private bool IsPartOfCache(Arrival arrival)
     {
-        var (fact, field) = (arrival.Step.Fact, arrival.Field!);
+        var (fact, field) = (arrival.Step.Payload, arrival.Field!);
         var slots = AccessPath.Concat(fact.Write!.Place, fact.Path)!.Slots.ToList();
         var getsEntry =
             (fact is { Entry: { } entry, IsCopy: false } && IsEntry(entry.Type))
@@ -110,15 +107,19 @@ internal sealed class Caches(
 
     /// <summary><c>_hot[id] = cache.Get(id);</c> in a class that lends from <c>_hot</c>. Nothing shows that this second cache counts.</summary>
     public bool EntersOtherCache(Chain chain) =>
-        chain is { Start: SourceScope { Source.ContainingType: var origin }, Fact.Write.Place.Head: var outermost }
+        chain
+            is {
+                Start: SourceScope { Source.Method.ContainingType: var origin },
+                Payload.Write.Place.Head: var outermost
+            }
         && IsStorage(outermost)
         && !graph.Shapes.Of(outermost.Field!.ContainingType).MayBe(origin);
 
     /// <summary>Whether a field is in a cache, or in a class that is nested in one.</summary>
-    public bool IsInCache(Slot slot) =>
+    public bool IsInCache(AccessSlot slot) =>
         slot.Field?.ContainingType is { } owner && (Classes.Contains(owner) || Classes.Contains(owner.ContainingType));
 
-    private IEnumerable<Shape> RecordsIn(Slot slot) =>
+    private IEnumerable<ValueShape> RecordsIn(AccessSlot slot) =>
         Graphs
             .Closure([graph.Shapes.Of(slot.Type!)], outer => outer.Parts)
             .Where(part =>
@@ -126,17 +127,17 @@ internal sealed class Caches(
                 && graph.Shapes.Has(part, ShapeKind.Bytes)
             );
 
-    private bool IsCollection(Slot slot) => graph.Shapes.Of(slot.Type!).Kind == ShapeKind.Container;
+    private bool IsCollection(AccessSlot slot) => graph.Shapes.Of(slot.Type!).Kind == ShapeKind.Container;
 
     /// <summary>An injected store that the cache returns its entries from is its storage, and no service.</summary>
-    private bool IsService(Slot slot) =>
+    private bool IsService(AccessSlot slot) =>
         slot.Field is { } field
         && Classes.Contains(field.ContainingType)
         && !(Storage.Contains(slot) && HasData(slot))
         && IsInjected(slot);
 
     /// <summary>Whether a field that a source returns from can have entries. A loader, or a class that reads a file, only makes them.</summary>
-    private bool HasData(Slot stored) =>
+    private bool HasData(AccessSlot stored) =>
         Graphs
             .Closure([stored], outer =>
                 Storage
@@ -151,7 +152,7 @@ internal sealed class Caches(
             );
 
     /// <summary>Whether the field has only objects of the project that its class gets from outside, alone or in a collection.</summary>
-    private bool IsInjected(Slot slot) =>
+    private bool IsInjected(AccessSlot slot) =>
         graph.Shapes.Of(slot.Type!).Layers[^1] is { Kind: ShapeKind.Object } held
         && !IsEntry(held.Type)
         && graph.ValuesOf(slot).ToList() is [_, ..] values
@@ -159,41 +160,34 @@ internal sealed class Caches(
             value.Function.IsConstructor && value.Origins().Exists(origin => origin.InputPort > 0)
         );
 
-    private bool Lends((IMethodSymbol Method, int Port) source) =>
-        graph.Shapes.ProjectOf(source.Method)?.ContractOf(source.Method).At(source.Port).Lends == true;
+    private bool IsLenderInSight(Source source) => source.Lends && graph.Shapes.HasSource(source.Method);
 
-    private bool IsInEntry(Slot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
+    private bool IsInEntry(AccessSlot slot) => slot.Field is { IsStatic: false } field && IsEntry(field.ContainingType);
 
     /// <summary><c>entry.Value = other.Value</c> replaces the entry's payload. <c>entry.Packed = Pack(entry.Value)</c> adds to it.</summary>
     private bool ReplacesPayload(Arrival arrival) =>
-        arrival.Step.Fact.Write!.Kind == WriteKind.Assign
+        arrival.Step.Payload.Write!.Kind == WriteKind.Assign
         && graph.Shapes.Of(arrival.Field!.Type!).IsBuffer
-        && (!arrival.Step.Fact.IsCopy || WasReadFrom(arrival.Field, arrival.Step));
+        && (!arrival.Step.Payload.IsCopy || WasReadFrom(arrival.Field, arrival.Step));
 
     /// <summary><c>_newest = entry</c>, in a class that uses the links from one entry to the next.</summary>
-    private bool IsEndOfList(Slot field) =>
+    private bool IsEndOfList(AccessSlot field) =>
         (IsEntry(field.Type!) || Storage.Any(stored => SymbolFacts.Same(stored.Key.Field!.ContainingType, field.Type)))
         && field
             .Type!.GetMembers()
             .Any(link =>
                 !link.IsStatic
-                && SymbolFacts.Same(Slot.TypeOf(link), field.Type)
+                && SymbolFacts.Same(AccessSlot.TypeOf(link), field.Type)
                 && new NameIndex(field.Field!.ContainingType).UsesOf(link.Name).Any()
             );
 
-    private static bool WasReadFrom(Slot field, Step last) =>
+    private static bool WasReadFrom(AccessSlot field, Step last) =>
         Graphs
             .Closure([last], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>())
-            .Any(step => step is { Edge.Kind: EdgeKind.Load, Fact.Write: null } && step.Edge.Slot == field);
+            .Any(step => step is { Edge.Kind: EdgeKind.Load, Payload.Write: null } && step.Edge.Slot == field);
 
     private bool IsEntry(ITypeSymbol type) => entries.Any(entry => entry.MayBe(type));
 
     private bool DeclaresSource(ITypeSymbol type) =>
-        sources.Any(source =>
-            graph
-                .Shapes.Of(type)
-                .DerivesFrom(
-                    source.Method.IsExtensionMethod ? source.Method.Parameters[0].Type : source.Method.ContainingType
-                )
-        );
+        sources.Any(source => graph.Shapes.Of(type).DerivesFrom(source.Cache));
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -19,7 +18,7 @@ internal sealed class ChainSearch
         var (chains, limits) = (new List<Chain>(), arrivals.FindAll(arrival => arrival.IsLimit));
         var holders = arrivals
             .Where(arrival =>
-                arrival is { IsLimit: false, Step.Fact.Backing: not Backing.Scratch }
+                arrival is { IsLimit: false, Step.Payload.Backing: not Backing.Scratch }
                 && ExistsInTime(arrival)
                 && !AwaitsEndedTask(arrival.Step)
             )
@@ -80,15 +79,13 @@ internal sealed class ChainSearch
             arrival
             is not {
                 Kind: HolderKind.Await,
-                Step: { Node.Sink.Syntax: var wait, Fact.Acquisition.Syntax: var acquisition }
+                Step: { Node: { Sink: { } wait } node, Payload.Acquisition.Syntax: var acquisition }
             }
         )
             return true;
-        var isArgument = acquisition
-            .Ancestors()
-            .TakeWhile(outer => outer != wait)
-            .Any(outer => outer is ArgumentSyntax);
-        return wait.Contains(acquisition) ? isArgument : StatementOrder.IsBefore(acquisition, wait);
+
+        return !wait.AwaitedCalls().Exists(call => call.Syntax == acquisition)
+            && node.Function.Control.IsBefore(acquisition, wait.Syntax);
     }
 
     /// <summary>A task keeps nothing at its second <c>await</c>.</summary>
@@ -98,6 +95,6 @@ internal sealed class ChainSearch
             .SelectMany(alias => alias.Out)
             .Any(use =>
                 use is { Kind: EdgeKind.Load, To.Sink.Kind: SinkKind.Await }
-                && StatementOrder.AlwaysPrecedes(use.Syntax, wait.Syntax)
+                && use.Function.AnyOf([use.Syntax]).AlwaysPrecedes(wait.Syntax)
             );
 }

@@ -2,8 +2,6 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -40,20 +38,19 @@ internal static class Contradictions
             read.Role == LinkRole.Copy
             || (
                 read.Step.Edge is { Kind: EdgeKind.Write, From.Shape.Type.IsValueType: true }
-                && read.Step.Fact.Path is { Rest: null }
+                && read.Step.Payload.Path is { Rest: null }
             );
         return isSnapshot
-            && !read.Syntax.Ancestors().Any(StatementOrder.IsLoop)
             && earlier.Exists(write =>
-                write.Step.Fact.Write is not null
-                && StatementOrder.IsBefore(StatementOrder.StatementOf(read.Syntax), write.Syntax)
-            );
+                write.Step.Payload.Write is not null && read.Function.Control.IsBefore(read.Syntax, write.Syntax)
+            )
+            && !read.Function.Control.IsInLoop(read.Syntax);
     }
 
     /// <summary><c>batch.Add(page); batch.Clear(); _spare.Push(batch);</c></summary>
     private static bool ReadsAfterClearing(Link read, List<Link> earlier)
     {
-        if (read.Step is not { Edge.From: { Shape.IsView: false } carrier, Previous.Fact.Path: var path })
+        if (read.Step is not { Edge.From: { Shape.IsView: false } carrier, Previous.Payload.Path: var path })
             return false;
 
         // An initializer gives a field its first value, and empties nothing.
@@ -66,24 +63,16 @@ internal static class Contradictions
             edge is { Kind: EdgeKind.Write, Slot: not null, From: { In: [], ResultOf: null } }
             && edge.Slot == path?.Head
         );
-        return clearings
+        var removals = clearings
             .Select(use => use.Call.Syntax)
             .Concat(overwrites.Select(edge => edge.Syntax))
-            .Any(removal =>
-                StatementOrder.AlwaysPrecedes(removal, read.Syntax)
-                && earlier.TrueForAll(fill => StatementOrder.IsBefore(fill.Syntax, removal))
-            );
+            .Where(removal => earlier.TrueForAll(fill => read.Function.Control.IsBefore(fill.Syntax, removal)));
+        return read.Function.AnyOf(removals).AlwaysPrecedes(read.Syntax);
     }
 
     /// <summary><c>Build(page, withBody: false)</c>, where the payload moves only under <c>if (withBody)</c>.</summary>
     private static bool IsSwitchedOff(Link link, List<FlowCall> calls) =>
         calls.FindLast(entry => SymbolFacts.Same(entry.Method, link.Function.Symbol)) is { } call
-        && call.Constants.OfType<bool>().Any()
-        && new Branches(test => FlagOf(call, test)).Skip(link.Syntax);
-
-    private static bool? FlagOf(FlowCall call, ExpressionSyntax test) =>
-        test is IdentifierNameSyntax name
-        && call.Method.Parameters.FirstOrDefault(one => one.Name == name.Identifier.ValueText) is { } flag
-            ? call.Constants[flag.Ordinal] as bool?
-            : null;
+        && call.Flags.Any(flag => flag is not null)
+        && link.Function.Skips(link.Syntax, call.FlagAt);
 }

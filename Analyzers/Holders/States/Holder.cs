@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <param name="Symbol">The field, or the member that has the task or the <c>await</c>.</param>
 /// <param name="Location">The declaration of the field, or the expression.</param>
 /// <param name="Stores">The ways by which it gets payload, worst first.</param>
-internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location, ImmutableArray<Store> Stores)
+internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location, ImmutableArray<HolderStore> Stores)
 {
     public HolderState State => Stores[0].Verdict.State;
 
@@ -20,11 +20,17 @@ internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location
     /// <summary>The name of the source of its worst store.</summary>
     public string Lender => MemberWords.Of(Stores[0].Source);
 
+    private (string, string) LenderId => IdOf(Stores[0].Source);
+
+    /// <summary>The overloads of a member are one lender.</summary>
+    public static (string Type, string Name) IdOf(IMethodSymbol lender) =>
+        (lender.ContainingType.ToDisplayString(), lender.Name);
+
     /// <summary>Whether a run over other projects gives the same finding. Its limits can start at another call.</summary>
     public bool IsSameAs(Holder other) =>
         IsLimit
             ? other.IsLimit
-                && Lender == other.Lender
+                && LenderId == other.LenderId
                 && SymbolFacts.Same(Symbol.ContainingAssembly, other.Symbol.ContainingAssembly)
             : Location == other.Location && State == other.State;
 }
@@ -33,7 +39,12 @@ internal sealed record Holder(HolderKind Kind, ISymbol Symbol, Location Location
 /// <param name="Source">The annotated member that they come from.</param>
 /// <param name="Steps">The chain as the user sees it. The last step is the store.</param>
 /// <param name="IsCopy">Whether the holder gets a copy, or the cached bytes themselves.</param>
-internal sealed record Store(StoreVerdict Verdict, IMethodSymbol Source, ImmutableArray<ChainStep> Steps, bool IsCopy)
+internal sealed record HolderStore(
+    StoreVerdict Verdict,
+    IMethodSymbol Source,
+    ImmutableArray<ChainStep> Steps,
+    bool IsCopy
+)
 {
     /// <summary>The statements that the bytes pass since their source, or since their last holder.</summary>
     public required ImmutableHashSet<SyntaxNode> Statements { get; init; }
@@ -43,6 +54,9 @@ internal sealed record Store(StoreVerdict Verdict, IMethodSymbol Source, Immutab
 
     /// <summary>The declarations of the fields that lead to the stored bytes, the holder among them.</summary>
     public required ImmutableArray<Location> Fields { get; init; }
+
+    /// <inheritdoc cref="HolderGrowth"/>
+    public required bool CanGrow { get; init; }
 
     /// <summary>What is stored is a task or a closure that has the bytes.</summary>
     public required bool IsCaptured { get; init; }
@@ -66,11 +80,13 @@ internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode
     /// <summary>The counter that has the bytes, or the member that reports or releases them. Null if no single count decided.</summary>
     public ISymbol? Counter { get; init; }
 
-    /// <summary>The store is no fault for a reason that the paths do not know: a cache's storage, a pin, a hook, or the size of an entry's payload.</summary>
+    public VerdictBasis Basis { get; init; }
+
+    /// <summary>The store is no fault for a reason that the paths do not know. See <see cref="EngineChoice"/>.</summary>
     public bool OverrulesPaths { get; init; }
 
     /// <summary>The provenance of what is read from the field. Null if the flow ends here.</summary>
-    public Provenance? Onward { get; init; } =
+    public Provenance? ProvenanceOfReads { get; init; } =
         State switch
         {
             HolderState.Minor or HolderState.Cache => null,

@@ -11,9 +11,9 @@ internal sealed class HolderGrowth(ShapeTable shapes)
     {
         if (chain.Arrival.Field is null)
             return true;
-        var write = chain.Fact.Write!;
+        var write = chain.Payload.Write!;
         return AppendsToBuffer(write)
-            || (HasCollection(AccessPath.Concat(write.Holder, chain.Fact.Path)) && !IsSecondName(chain));
+            || (HasCollection(AccessPath.Concat(write.Holder, chain.Payload.Path)) && !IsSecondName(chain));
     }
 
     /// <summary>A fill is an insertion only if its field grows for it. An array that is made to fit has one payload at a time.</summary>
@@ -25,16 +25,16 @@ internal sealed class HolderGrowth(ShapeTable shapes)
 
     /// <summary><c>_flushing = _pending;</c>: the bytes never leave the collection of the field that they are read from.</summary>
     private bool IsSecondName(Chain chain) =>
-        chain is { Start: HolderScope, Fact.IsCopy: false }
+        chain is { Start: HolderScope, Payload.IsCopy: false }
         && chain
             .Links.Select(link => link.Step)
             .All(step =>
                 step.Edge is not { Kind: EdgeKind.Collect or EdgeKind.Write, Slot: null }
                 && (
-                    step.Fact.Write is not null
+                    step.Payload.Write is not null
                     || step.Node.Shape.Kind == ShapeKind.Any
                     || step.Node.Shape.HasCollection
-                    || HasCollection(step.Fact.Path)
+                    || HasCollection(step.Payload.Path)
                 )
             );
 

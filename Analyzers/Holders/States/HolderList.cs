@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
@@ -8,7 +9,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Groups the stores by their holder, and puts their chains into words.</summary>
-internal sealed class HolderList(PassedFields passed)
+internal sealed class HolderList(PassedFields passed, HolderGrowth growth)
 {
     public ImmutableArray<Holder> Of(IEnumerable<(Chain Chain, StoreVerdict Verdict)> stores) =>
         [
@@ -29,8 +30,8 @@ internal sealed class HolderList(PassedFields passed)
             chain.Arrival switch
             {
                 { Field: { } field } => field,
-                { Kind: HolderKind.Await } => chain.Fact.Acquisition!,
-                { IsLimit: true } => (MemberWords.Of(SourceOf(chain)), PlaceOf(chain).Function.Project),
+                { Kind: HolderKind.Await } => chain.Payload.Acquisition!,
+                { IsLimit: true } => (Holder.IdOf(SourceOf(chain)), PlaceOf(chain).Function.Project),
                 _ => chain.Store.Syntax,
             }
         );
@@ -38,7 +39,7 @@ internal sealed class HolderList(PassedFields passed)
     /// <summary>A limit is shown at the call of its lender.</summary>
     private Link PlaceOf(Chain chain) => chain.Arrival.IsLimit ? passed.HistoryOf(chain)[0].Links[0] : chain.Store;
 
-    private IMethodSymbol SourceOf(Chain chain) => ((SourceScope)passed.HistoryOf(chain)[0].Start).Source;
+    private IMethodSymbol SourceOf(Chain chain) => passed.SourceOf(chain).Method;
 
     private static ISymbol MemberAround(IMethodSymbol function) =>
         function.IsNested() && function.ContainingSymbol is IMethodSymbol outer ? MemberAround(outer) : function;
@@ -66,16 +67,22 @@ internal sealed class HolderList(PassedFields passed)
         };
     }
 
-    private Store StoreOf(Chain chain, StoreVerdict verdict)
+    private HolderStore StoreOf(Chain chain, StoreVerdict verdict)
     {
         var history = passed.HistoryOf(chain);
-        var fields = AccessPath.Concat(chain.Fact.Write?.Place, chain.Fact.Path)?.Slots ?? [];
-        return new(verdict, SourceOf(chain), [.. history.SelectMany(StepsOf)], history.Exists(part => part.Fact.IsCopy))
+        var fields = AccessPath.Concat(chain.Payload.Write?.Place, chain.Payload.Path)?.Slots ?? [];
+        return new(
+            verdict,
+            SourceOf(chain),
+            [.. history.SelectMany(StepsOf)],
+            history.Exists(part => part.Payload.IsCopy)
+        )
         {
             Statements = StatementsOf(chain, chain.Links),
             StatementsOfCopy = StatementsOf(chain, chain.LinksOfCopy),
             Fields = [.. fields.SelectMany(slot => slot.Field?.Locations ?? [])],
-            IsCaptured = fields.Contains(Slot.Captured),
+            CanGrow = growth.CanGrow(chain),
+            IsCaptured = fields.Contains(AccessSlot.Captured),
             Start = chain.Links[0].Syntax,
             Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };
@@ -86,7 +93,7 @@ internal sealed class HolderList(PassedFields passed)
             .. links
                 .Where(link => link.Role != LinkRole.Origin && !link.IsGenerated)
                 .Append(chain.Store)
-                .Select(link => StatementOrder.StatementOf(link.Syntax)),
+                .Select(link => Statements.Around(link.Syntax)),
         ];
 
     private static IEnumerable<ChainStep> StepsOf(Chain chain)
@@ -115,13 +122,13 @@ internal sealed class HolderList(PassedFields passed)
             { Role: LinkRole.Start, Step.Scope: SourceScope { IsEviction: true } } =>
                 "the cache takes the bytes from its storage",
             { Role: LinkRole.Start, Step.Scope: SourceScope start } =>
-                $"the bytes come from '{MemberWords.Of(start.Source)}'",
+                $"the bytes come from '{MemberWords.Of(start.Source.Method)}'",
             { Role: LinkRole.Start, Step.Scope: HolderScope read } => $"they are read from '{read.Holder.Field!.Name}'",
             { Role: LinkRole.Copy } => "they are copied",
             { Role: LinkRole.Call, Call: null } => "they are passed to a delegate",
             { Role: LinkRole.Call, Call.Method: { AssociatedSymbol: null } callee } =>
                 $"they are passed to '{MemberWords.Of(callee)}'",
-            { Role: LinkRole.Return, Call.Method: var callee, Step: { CalleeExit: null, Fact.Write: null } } =>
+            { Role: LinkRole.Return, Call.Method: var callee, Step: { CalleeExit: null, Payload.Write: null } } =>
                 $"'{MemberWords.Of(callee)}' returns them",
             _ => null,
         };

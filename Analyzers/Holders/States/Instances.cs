@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Tells the objects of a queue class apart. A holder is a field, so all of them seem to have the payload.</summary>
 internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph)
 {
-    private readonly Dictionary<Slot, HashSet<FlowCall>> _callsThatFill = [];
+    private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
 
     /// <summary>
     /// <c>_replies.Put(copy); _requests.Put(received); Keep(_requests.Take());</c>: the chain reads an object that is filled in the
@@ -36,7 +36,7 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph)
     }
 
     /// <summary>The calls of a chain whose receiver is a field with an object of the holder's class.</summary>
-    private static IEnumerable<FlowCall> CallsOn(Slot holder, Chain chain) =>
+    private static IEnumerable<FlowCall> CallsOn(AccessSlot holder, Chain chain) =>
         chain
             .Links.Select(link => link.Call)
             .OfType<FlowCall>()
@@ -44,6 +44,6 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph)
                 ReceiverOf(call) is not null && call.Arguments[0]!.Shape.MayBe(holder.Field!.ContainingType)
             );
 
-    private static Slot? ReceiverOf(FlowCall call) =>
+    private static AccessSlot? ReceiverOf(FlowCall call) =>
         call.Arguments[0]?.In is [{ Kind: EdgeKind.Load, Slot: { Field: not null } field }, ..] ? field : null;
 }

@@ -10,14 +10,13 @@ namespace MemTrace.Analyzers.Holders.States;
 /// </remarks>
 internal sealed class PassedFields
 {
-    private readonly Dictionary<Slot, Passage> _passages = [];
-    private readonly Dictionary<Slot, FieldCount> _counts = [];
+    private readonly Dictionary<AccessSlot, Passage> _passages = [];
+    private readonly Dictionary<AccessSlot, FieldCount> _counts = [];
 
-    /// <summary>Notes a judged store. Returns whether that changes what is known of its field.</summary>
+    /// <summary>Notes a store that the flow goes on through. Returns whether that changes what is known of its field.</summary>
     public bool Add(Chain store, StoreVerdict verdict)
     {
-        if (store.Arrival.Field is not { } field || verdict.Onward is not { } onward)
-            return false;
+        var (field, onward) = (store.Arrival.Field!, verdict.ProvenanceOfReads!.Value);
         var provenance = onward > ProvenanceOf(store) ? onward : ProvenanceOf(store);
         var isBetter = !_passages.TryGetValue(field, out var known) || provenance < known.Provenance;
         if (isBetter)
@@ -29,13 +28,21 @@ internal sealed class PassedFields
     }
 
     /// <summary>Whether the chain starts at a source, or at a field that is known to get payload.</summary>
-    public bool Reach(Chain chain) => chain.Start is not HolderScope read || _passages.ContainsKey(read.Holder);
+    public bool HasPayloadAtStart(Chain chain) =>
+        chain.Start is not HolderScope read || _passages.ContainsKey(read.Holder);
 
     /// <summary>False until a store into the field has been judged.</summary>
-    public bool IsUncounted(Slot field) => _passages.ContainsKey(field) && CountOf(field) == FieldCount.None;
+    public bool IsUncounted(AccessSlot field) => _passages.ContainsKey(field) && CountOf(field) == FieldCount.None;
 
     public Provenance ProvenanceOf(Chain chain) =>
-        chain.Start is HolderScope read ? _passages[read.Holder].Provenance : Provenance.Direct;
+        chain.Start switch
+        {
+            HolderScope read => _passages[read.Holder].Provenance,
+            SourceScope { Source.IsGrowingOnly: true } => Provenance.GrowingOnly,
+            _ => Provenance.Direct,
+        };
+
+    public Source SourceOf(Chain chain) => ((SourceScope)HistoryOf(chain)[0].Start).Source;
 
     /// <summary>Whether the bytes are counted in the field that the chain takes them from.</summary>
     public FieldCount CountAtStart(Chain chain) =>
@@ -55,7 +62,7 @@ internal sealed class PassedFields
     public Chain FirstInDoubt(Chain chain) =>
         Before(chain).Last(passage => passage.Provenance == Provenance.Undecided).Store;
 
-    private FieldCount CountOf(Slot field) => _counts.TryGetValue(field, out var count) ? count : FieldCount.None;
+    private FieldCount CountOf(AccessSlot field) => _counts.TryGetValue(field, out var count) ? count : FieldCount.None;
 
     private IEnumerable<Passage> Before(Chain chain)
     {
@@ -71,6 +78,9 @@ internal enum Provenance
 {
     /// <summary>No field, or only fields without a warning. Each holder is reported.</summary>
     Direct,
+
+    /// <summary>The same, from a lender that asks only for the holders that can grow.</summary>
+    GrowingOnly,
 
     /// <summary>An uncounted field, accepted or not. Only holders that can grow are reported.</summary>
     Uncounted,

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -9,21 +10,23 @@ internal sealed class StorageSearch(FlowGraph graph)
 {
     /// <summary>For the result of each helper, the ports of the inputs that it comes from.</summary>
     private readonly Dictionary<Node, List<int>> _inputs = [];
-    private readonly Dictionary<(IMethodSymbol, int), List<Node>> _origins = [];
+    private readonly Dictionary<Source, List<Node>> _origins = [];
 
-    public IEnumerable<Slot> FieldsBehind(IMethodSymbol source, int port) =>
-        from node in OriginsOf(source, port)
+    public IEnumerable<AccessSlot> FieldsBehind(Source source) =>
+        from node in OriginsOf(source)
         from edge in node.In
         where edge is { Kind: EdgeKind.Load, Slot.Field: not null }
         select edge.Slot!;
 
     /// <summary>Whether a source can return what another source has returned.</summary>
-    public bool Forwards(IMethodSymbol source, int port) =>
-        OriginsOf(source, port).Exists(origin => origin.IsFromSource());
+    public bool Forwards(Source source) => OriginsOf(source).Exists(origin => origin.IsFromSource());
 
-    private List<Node> OriginsOf(IMethodSymbol source, int port) =>
-        _origins.GetOrCompute((source, port), _ =>
-            Graphs.Closure(ResultsOf(graph.Dispatch.ImplementationsOf(source, source.ContainingType), port), Before)
+    private List<Node> OriginsOf(Source source) =>
+        _origins.GetOrCompute(source, _ =>
+            Graphs.Closure(
+                ResultsOf(graph.Dispatch.ImplementationsOf(source.Method, source.Method.ContainingType), source.Port),
+                Before
+            )
         );
 
     private List<Node> ResultsOf(IEnumerable<IMethodSymbol> methods, int port) =>

@@ -8,21 +8,25 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class StoreIndex
 {
     private readonly Lazy<ILookup<Identity, Chain>> _byBytes;
-    private readonly ILookup<(Slot? Field, Scope Start, Edge? Write), Chain> _byLastWrite;
+    private readonly ILookup<(AccessSlot? Field, Scope Start, Edge? Write), Chain> _byLastWrite;
     private readonly Lazy<ILookup<(Identity, CallPath?), Chain>> _byOrigin;
     private readonly HashSet<Chain> _cached;
     private readonly HashSet<SyntaxNode> _ofReusedBuffers;
-    private readonly HashSet<(Slot? From, Slot? To)> _moves;
+    private readonly HashSet<(AccessSlot? From, AccessSlot? To)> _moves;
+    private readonly ILookup<SyntaxNode, Chain> _awaitedCopies;
 
-    public StoreIndex(IEnumerable<Chain> chains, Caches caches)
+    public StoreIndex(IReadOnlyList<Chain> chains, Caches caches)
     {
-        var stores = chains.Where(chain => chain.Arrival.Field is not null && !chain.Fact.IsMinor).ToList();
+        var stores = chains.Where(chain => chain.Arrival.Field is not null && !chain.Payload.IsMinor).ToList();
+        _awaitedCopies = chains
+            .Where(chain => chain is { Arrival.Kind: HolderKind.Await, Payload: { IsCopy: true, IsMinor: false } })
+            .ToLookup(chain => chain.Store.Syntax);
         _byBytes = Index(stores, chain => chain.Identities);
         _byOrigin = Index(stores, chain => chain.Origins);
         _moves = [.. stores.Select(chain => ((chain.Start as HolderScope)?.Holder, chain.Arrival.Field))];
         _ofReusedBuffers =
         [
-            .. stores.Where(chain => chain.Fact.Backing == Backing.Fixed).Select(chain => chain.Store.Syntax),
+            .. stores.Where(chain => chain.Payload.Backing == Backing.Fixed).Select(chain => chain.Store.Syntax),
         ];
         _cached = [.. stores.Where(chain => caches.Stores(chain.Arrival))];
 
@@ -42,13 +46,16 @@ internal sealed class StoreIndex
     public bool MayReuseBuffer(Chain chain) => _ofReusedBuffers.Contains(chain.Store.Syntax);
 
     /// <summary>Whether some code takes bytes from one field, and stores them in the other.</summary>
-    public bool Moves(Slot from, Slot to) => _moves.Contains((from, to));
+    public bool Moves(AccessSlot from, AccessSlot to) => _moves.Contains((from, to));
 
     /// <summary>The stores of some bytes, or of copies of them.</summary>
     public IEnumerable<Chain> Of(Identity bytes) => _byBytes.Value[bytes];
 
-    /// <summary>Those into any other field than the given one.</summary>
-    public IEnumerable<Chain> Beside(Slot? field, Identity bytes) =>
+    /// <summary>The copies that are alive at the same <c>await</c>.</summary>
+    public IEnumerable<Chain> CopiesAt(Chain wait) => _awaitedCopies[wait.Store.Syntax];
+
+    /// <summary>The stores of some bytes into any other field than the given one.</summary>
+    public IEnumerable<Chain> Beside(AccessSlot? field, Identity bytes) =>
         Of(bytes).Where(other => other.Arrival.Field != field);
 
     /// <summary>The stores of the very same bytes into other fields.</summary>
@@ -59,7 +66,7 @@ internal sealed class StoreIndex
 
     /// <summary>The chain stores an object. These are the stores that make a field of that object a holder, by the same write.</summary>
     public IEnumerable<Chain> IntoCarrierOf(Chain chain) =>
-        from slot in chain.Fact.Path?.Slots ?? []
+        from slot in chain.Payload.Path?.Slots ?? []
         where slot.IsOwnField && slot != chain.Arrival.Field
         from write in chain.Writes
         from inner in _byLastWrite[(slot, chain.Start, write)]

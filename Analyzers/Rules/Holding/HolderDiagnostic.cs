@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <summary>Words the diagnostic of a holder. Its additional locations are the chain, and the last one is the store.</summary>
 internal static class HolderDiagnostic
 {
-    public static Diagnostic Create(Holder holder, Store store)
+    public static Diagnostic Create(Holder holder, HolderStore store)
     {
         var properties = PropertiesOf(holder, store)
             .Add(FindingProperties.Subject, (store.IsCopy ? SubjectKind.Payload : SubjectKind.Borrow).ToString())
@@ -79,7 +79,7 @@ internal static class HolderDiagnostic
             Remedies.For(Failures.ReasonFor(reason).Remedy)
         );
 
-    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder, Store store)
+    public static ImmutableDictionary<string, string?> PropertiesOf(Holder holder, HolderStore store)
     {
         var properties = PropertiesOf(holder.Kind, holder.Symbol)
             .Add(FindingProperties.Lender, MemberWords.Of(store.Source));

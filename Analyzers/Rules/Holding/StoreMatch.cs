@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -11,14 +11,14 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <summary>Tells whether a finding of the path engine is about a store. The two analyses share only source locations. Thread-safe.</summary>
 internal sealed class StoreMatch(ImmutableArray<Holder> holders)
 {
-    private readonly ILookup<SyntaxNode?, (Holder Holder, Store Store)> _byStatement = (
+    private readonly ILookup<SyntaxNode?, (Holder Holder, HolderStore Store)> _byStatement = (
         from holder in holders
         from store in holder.Stores
         from statement in store.Statements
         select (Statement: statement, Place: (holder, store))
     ).ToLookup(SyntaxNode? (use) => use.Statement, use => use.Place);
 
-    public bool IsAbout(Finding finding, Store store) =>
+    public bool IsAbout(Finding finding, HolderStore store) =>
         finding.Kind switch
         {
             FindingKind.BorrowKept => StoresOf(finding).Exists(match => ReferenceEquals(match.Store, store)),
@@ -36,7 +36,7 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
         };
 
     /// <summary>The stores that an MT1007 is about. One call can lead to several holders, and the finding names only one.</summary>
-    public List<(Holder Holder, Store Store)> StoresOf(Finding kept)
+    public List<(Holder Holder, HolderStore Store)> StoresOf(Finding kept)
     {
         var ofSameKind = StoresThrough(kept)
             .Where(match => IsOfKind(kept.Kept!.Kind, match.Holder, match.Store))
@@ -57,16 +57,16 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     }
 
     /// <summary>The stores of the copy that is acquired at a finding.</summary>
-    public IEnumerable<(Holder Holder, Store Store)> StoresOfCopy(Finding finding) =>
+    public IEnumerable<(Holder Holder, HolderStore Store)> StoresOfCopy(Finding finding) =>
         _byStatement[StatementAt(finding.Location)]
             .Where(match => match.Store.Verdict.State != HolderState.Minor && IsAbout(finding, match.Store));
 
     /// <summary>All stores whose bytes pass the statement at which an MT1007 says that they are kept.</summary>
-    public IEnumerable<(Holder Holder, Store Store)> StoresThrough(Finding kept) =>
+    public IEnumerable<(Holder Holder, HolderStore Store)> StoresThrough(Finding kept) =>
         _byStatement[StatementAt(kept.Kept?.Location)];
 
     /// <summary>The paths show one MT1007 for a copy, however often its class keeps it. A suppression there is for each of those stores.</summary>
-    public static bool SharesLocation(Finding kept, Store store) =>
+    public static bool SharesLocation(Finding kept, HolderStore store) =>
         kept is { Kind: FindingKind.BorrowKept, Kept: not null }
         && StatementAt(kept.Location) is { } statement
         && store.StatementsOfCopy.Contains(statement)
@@ -74,14 +74,14 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
             == store.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();
 
     /// <summary>A task that is stored has that field as its holder. One that is awaited later has that <c>await</c>.</summary>
-    private static bool IsOfKind(HolderKind kept, Holder holder, Store store) =>
+    private static bool IsOfKind(HolderKind kept, Holder holder, HolderStore store) =>
         holder.Kind == HolderKind.Field
             ? kept == HolderKind.Field || (kept == HolderKind.Task && store.IsCaptured)
             : kept != HolderKind.Field;
 
     private static SyntaxNode? StatementAt(Location? location) =>
         location?.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code
-            ? StatementOrder.StatementOf(code)
+            ? Statements.Around(code)
             : null;
 
     private static bool IsAboutBytesIn(ImmutableHashSet<SyntaxNode> statements, Finding finding) =>

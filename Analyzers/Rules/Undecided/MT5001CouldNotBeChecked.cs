@@ -18,6 +18,12 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
             RegisterFailureOfCollections(context);
     }
 
+    private protected override Finding? Shown(
+        Finding finding,
+        SharedAnalysis analysis,
+        CancellationToken cancellationToken
+    ) => analysis.IsRefuted(finding, cancellationToken) ? null : finding;
+
     private static void RegisterFailureOfCollections(RuleContext context)
     {
         var (analysis, first) = (context.Analysis, HolderDiagnostic.FileForFailure(context.Compilation));

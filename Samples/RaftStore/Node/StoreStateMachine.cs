@@ -10,7 +10,13 @@ internal class StoreStateMachine(NodeSettings settings, KeyValueTable table)
 {
     public const int SnapshotInterval = 2048;
 
+    [MemTrace.CountsMemory]
+    private long _snapshotBytes;
+
     public KeyValueTable Table => table;
+
+    /// <summary>The bytes of the snapshots that are being written. A snapshot must not wait for room, so no limit applies to them.</summary>
+    public long SnapshotBytes => Volatile.Read(ref _snapshotBytes);
 
     /// <summary>Waits until the table shows every entry that the log has passed to this state machine.</summary>
     public virtual Task DrainAsync(CancellationToken token) => Task.CompletedTask;
@@ -33,7 +39,16 @@ internal class StoreStateMachine(NodeSettings settings, KeyValueTable table)
         await DrainAsync(token);
         using var snapshot = new MemoryStream();
         table.Save(snapshot);
-        await writer.WriteAsync(snapshot.GetBuffer().AsMemory(0, (int)snapshot.Length), null, token);
+        long size = snapshot.Capacity;
+        Interlocked.Add(ref _snapshotBytes, size);
+        try
+        {
+            await writer.WriteAsync(snapshot.GetBuffer().AsMemory(0, (int)snapshot.Length), null, token);
+        }
+        finally
+        {
+            Interlocked.Add(ref _snapshotBytes, -size);
+        }
     }
 
     protected sealed override async ValueTask RestoreAsync(FileInfo snapshotFile, CancellationToken token)

@@ -114,7 +114,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
                 .OfType<IReturnOperation>()
                 .All(exit => exit.ReturnedValue?.Syntax is BaseObjectCreationExpressionSyntax);
         var storesOtherObjects =
-            ReadThrough.ValueOf(code, Slot.TypeOf(field)) is { Kind: ShapeKind.Object } stored
+            ReadThrough.ValueOf(code, AccessSlot.TypeOf(field)) is { Kind: ShapeKind.Object } stored
             && payloads.In(stored.Type) < Payload.Buffer;
         return makesObject && storesOtherObjects && signs.OfClass(output.Method.ContainingType) is null;
     }

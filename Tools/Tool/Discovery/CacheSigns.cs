@@ -36,7 +36,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
         from use in SolutionCode.FieldsOf(type).Append((Symbol: type, Type: type.BaseType ?? type))
-        from generic in Graphs.Closure([use.Type], Shape.ArgumentsOf).OfType<INamedTypeSymbol>()
+        from generic in Graphs.Closure([use.Type], ValueShape.ArgumentsOf).OfType<INamedTypeSymbol>()
         where generic.IsGenericType && code.Shapes.HasSource(generic)
         select (User: use.Symbol, Type: generic)
     ).ToLookup(use => use.Type.OriginalDefinition, SymbolEqualityComparer.Default);
@@ -82,7 +82,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
         });
 
     private static CacheSign? OfField(ISymbol field) =>
-        Vocabulary.Cache.IsIn($"{field.Name} {Slot.TypeOf(field)?.Name}")
+        Vocabulary.Cache.IsIn($"{field.Name} {AccessSlot.TypeOf(field)?.Name}")
             ? new(SignStrength.Weak, "calls that a cache")
             : null;
 

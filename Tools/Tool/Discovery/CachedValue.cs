@@ -16,7 +16,7 @@ internal sealed record CachedValue(ITypeSymbol Type, Payload Payload, ISymbol Ev
     public string PayloadName =>
         Evidence is ITypeSymbol type
             ? NameOf(type)
-            : $"{NameOf(Slot.TypeOf(Evidence)!)} {MemberWords.Of((Evidence as IFieldSymbol)?.AssociatedSymbol ?? Evidence)}";
+            : $"{NameOf(AccessSlot.TypeOf(Evidence)!)} {MemberWords.Of((Evidence as IFieldSymbol)?.AssociatedSymbol ?? Evidence)}";
 
     private static string NameOf(ITypeSymbol type) =>
         type.WithNullableAnnotation(NullableAnnotation.None)

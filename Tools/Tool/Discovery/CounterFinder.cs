@@ -27,7 +27,9 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
                 use => use.Update,
                 SymbolEqualityComparer.Default
             )
-            .Where(same => same.Key is IFieldSymbol or IPropertySymbol && NumericTypes.IsNumeric(Slot.TypeOf(same.Key)))
+            .Where(same =>
+                same.Key is IFieldSymbol or IPropertySymbol && NumericTypes.IsNumeric(AccessSlot.TypeOf(same.Key))
+            )
             .Select(same => Judge(same.Key!, [.. same]))
             .OfType<Proposal>();
     }
@@ -79,7 +81,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         {
             { Kind: not (ShapeKind.Container or ShapeKind.Object) } => [],
             { Parts: [{ Type.Name: "KeyValuePair", Parts: [_, var value] }] } => [value.Type],
-            { Parts: [] } => Shape.ArgumentsOf(collection),
+            { Parts: [] } => ValueShape.ArgumentsOf(collection),
             _ => shape.Parts.Select(part => part.Type),
         };
         return elements.Select(payloads.In).DefaultIfEmpty().Max();

@@ -28,7 +28,7 @@ internal sealed class Payloads(SolutionCode code)
     /// <summary>An entry may know its cache, its lock and its neighbors.</summary>
     private const int MaxCollaborators = 3;
 
-    private readonly Dictionary<(Shape, int), ISymbol?> _buffers = [];
+    private readonly Dictionary<(ValueShape, int), ISymbol?> _buffers = [];
 
     public Payload In(ITypeSymbol type) => Of(type).Payload;
 
@@ -45,12 +45,12 @@ internal sealed class Payloads(SolutionCode code)
         && parts.TrueForAll(part => CollaboratorsOf(part).Count() > MaxCollaborators);
 
     /// <summary>Whether it has only methods, as a decoder does. What it returns is then new.</summary>
-    public bool IsStateless(Shape value) =>
+    public bool IsStateless(ValueShape value) =>
         value is { Kind: ShapeKind.Object, Parts: [], Type: INamedTypeSymbol { IsGenericType: false } }
         && !DataOf(value.Type).Any()
         && In(value.Type) == Payload.None;
 
-    private (Payload Payload, ISymbol? Evidence) Of(Shape value) =>
+    private (Payload Payload, ISymbol? Evidence) Of(ValueShape value) =>
         value switch
         {
             _ when (BufferIn(value, depth: 1) ?? BufferInContentOf(value)) is { } buffer => (Payload.Buffer, buffer),
@@ -66,7 +66,7 @@ internal sealed class Payloads(SolutionCode code)
         };
 
     /// <summary>The type of a buffer, or the member that has one. Null if there is none.</summary>
-    private ISymbol? BufferIn(Shape value, int depth) => _buffers.GetOrCompute((value, depth), _ => IsBuffer(value)
+    private ISymbol? BufferIn(ValueShape value, int depth) => _buffers.GetOrCompute((value, depth), _ => IsBuffer(value)
             || IsPicture(value)
                 ? value.Type
             : depth > 0 ? BufferIn(value, depth - 1) ?? BufferInside(value.Type, depth - 1)
@@ -80,20 +80,20 @@ internal sealed class Payloads(SolutionCode code)
     }
 
     /// <summary>A record around a <c>Body</c> stands for that object, however it keeps its bytes.</summary>
-    private ISymbol? BufferInContentOf(Shape value) =>
+    private ISymbol? BufferInContentOf(ValueShape value) =>
         MainBuffer(DataOf(value.Type).Where(member => Vocabulary.Content.Is(member.Name)), MaxDepth - 1);
 
     private ISymbol? MainBuffer(IEnumerable<ISymbol> membersOrTypes, int depth) =>
         (
             from outer in membersOrTypes
-            from part in ContentsOf(outer as ITypeSymbol ?? Slot.TypeOf(outer)!)
+            from part in ContentsOf(outer as ITypeSymbol ?? AccessSlot.TypeOf(outer)!)
             let buffer = BufferIn(part, depth)
             where buffer is not null
             select buffer is ITypeSymbol ? outer : buffer
         ).MaxBy(member => Vocabulary.Content.IsIn(member.Name) || Vocabulary.Value.IsIn(member.Name));
 
     /// <summary>The kinds of objects that it keeps to itself. A record exposes its parts.</summary>
-    private IEnumerable<Shape> CollaboratorsOf(Shape value) =>
+    private IEnumerable<ValueShape> CollaboratorsOf(ValueShape value) =>
         value
             .Type.SelfAndBases()
             .Where(code.Shapes.HasSource)
@@ -112,22 +112,22 @@ internal sealed class Payloads(SolutionCode code)
             .Where(other => other.Kind is ShapeKind.Object or ShapeKind.Library)
             .Distinct();
 
-    private IEnumerable<Shape> ContentsOf(ITypeSymbol type) =>
+    private IEnumerable<ValueShape> ContentsOf(ITypeSymbol type) =>
         code.Shapes.Of(type).Contents().Select(part => part.Shape);
 
     /// <summary><c>Stream Body</c> or <c>T[] Data</c>: the name says what the type leaves open.</summary>
     private bool IsNamedBuffer(ISymbol member) =>
-        code.Shapes.Of(Slot.TypeOf(member)!)
+        code.Shapes.Of(AccessSlot.TypeOf(member)!)
             is { Kind: ShapeKind.Bytes }
                 or { Type: IArrayTypeSymbol { ElementType: ITypeParameterSymbol } }
         && Vocabulary.Content.IsIn(member.Name);
 
     /// <summary>A graphics library keeps the pixels behind a handle, so no member shows them.</summary>
-    private static bool IsPicture(Shape value) =>
+    private static bool IsPicture(ValueShape value) =>
         value.Kind == ShapeKind.Library && Vocabulary.Picture.IsIn(value.Type.Name);
 
     /// <summary>Bytes, samples and vectors are bulk data. A list of integers is more often a list of ids.</summary>
-    private static bool IsBuffer(Shape value) =>
+    private static bool IsBuffer(ValueShape value) =>
         value
             is { Kind: ShapeKind.Bytes }
                 and (

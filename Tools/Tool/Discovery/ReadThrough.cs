@@ -9,19 +9,19 @@ namespace MemTrace.Tool.Discovery;
 internal sealed class ReadThrough(SolutionCode code)
 {
     public bool Fills(ISymbol field) =>
-        Slot.TypeOf(field) is { } table
+        AccessSlot.TypeOf(field) is { } table
         && ValueOf(code, table) is { } value
         && Vocabulary.StorageUnit.IsIn(value.Kind == ShapeKind.Bytes ? field.Name : value.Type.Name)
         && field.ContainingType.GetMembers().OfType<IMethodSymbol>().Any(method => LoadsOnMiss(method, value));
 
     /// <summary>Null if the type is no dictionary.</summary>
-    public static Shape? ValueOf(SolutionCode code, ITypeSymbol? table) =>
+    public static ValueShape? ValueOf(SolutionCode code, ITypeSymbol? table) =>
         table is not null && code.Shapes.Of(table).Parts is [{ Type.Name: "KeyValuePair", Parts: [_, var value] }]
             ? value
             : null;
 
     /// <summary>The dictionary is known by the type of its values, because a property may stand for the field.</summary>
-    private bool LoadsOnMiss(IMethodSymbol method, Shape value)
+    private bool LoadsOnMiss(IMethodSymbol method, ValueShape value)
     {
         var returnsValue = Output
             .AllOf(method)

@@ -40,10 +40,10 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
             _ when IsPool(type) => false,
             { Kind: ShapeKind.Container, Parts: [var element] }
                 when payloads.IsStateless(ReadThrough.ValueOf(code, type) ?? element) => false,
-            { Kind: ShapeKind.Container } => Shape.ElementOf(type) is not null || type is IArrayTypeSymbol,
+            { Kind: ShapeKind.Container } => ValueShape.ElementOf(type) is not null || type is IArrayTypeSymbol,
             { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
                 || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
-            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || Shape.ArgumentsOf(type).Any(),
+            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || ValueShape.ArgumentsOf(type).Any(),
             _ => false,
         };
 

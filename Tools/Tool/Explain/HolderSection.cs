@@ -39,10 +39,11 @@ internal static class HolderSection
         bool IsNamed(Holder holder) =>
             holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name);
 
-        bool PassesMethod(Store store) => store.Steps.Any(step => methods.Any(method => method.Contains(step.Syntax)));
+        bool PassesMethod(HolderStore store) =>
+            store.Steps.Any(step => methods.Any(method => method.Contains(step.Syntax)));
     }
 
-    private static List<string> Describe(Store store) =>
+    private static List<string> Describe(HolderStore store) =>
         Outline.Under(
             $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.",
             store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}")

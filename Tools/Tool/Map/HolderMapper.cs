@@ -11,7 +11,7 @@ namespace MemTrace.Tool.Map;
 /// <summary>Describes a holder for the map. Its state also reflects suppressions, and the findings of the rules about paths.</summary>
 internal sealed class HolderMapper(HolderFindings findings)
 {
-    public MapHolder Describe(Holder holder, IEnumerable<Store> stores) =>
+    public MapHolder Describe(Holder holder, IEnumerable<HolderStore> stores) =>
         new(
             NameOf(holder),
             SourceRange.Of(holder.Location),
@@ -28,7 +28,7 @@ internal sealed class HolderMapper(HolderFindings findings)
             _ => "code behind ",
         } + MemberWords.Of(holder.Symbol);
 
-    private MapStore Describe(Holder holder, Store store)
+    private MapStore Describe(Holder holder, HolderStore store)
     {
         var verdict = store.Verdict.State == HolderState.LeftToPaths ? VerdictOfPaths(store) : store.Verdict;
         var state = verdict.State switch
@@ -55,13 +55,13 @@ internal sealed class HolderMapper(HolderFindings findings)
     }
 
     /// <summary>No check shows a holder in generated code.</summary>
-    private bool IsAccepted(Holder holder, Store store) =>
+    private bool IsAccepted(Holder holder, HolderStore store) =>
         GeneratedCode.Is(holder.Location.SourceTree!)
         || findings.Acceptances.Cover(holder)
         || (MayHaveAcceptedBorrow(store) && findings.IsBorrowAccepted(store, default));
 
     /// <summary>The paths are slow, so they run only if something can accept their MT1007.</summary>
-    private bool MayHaveAcceptedBorrow(Store store) =>
+    private bool MayHaveAcceptedBorrow(HolderStore store) =>
         store
             .Steps.Select(step => step.Syntax.GetLocation())
             .Any(place =>
@@ -69,7 +69,7 @@ internal sealed class HolderMapper(HolderFindings findings)
                 || findings.Acceptances.IsSuppressed(Descriptors.MT1007BorrowKept, place)
             );
 
-    private StoreVerdict VerdictOfPaths(Store store)
+    private StoreVerdict VerdictOfPaths(HolderStore store)
     {
         var found = findings.About(store, default).ToList();
         if (found.Exists(finding => finding.Kind != FindingKind.Undecided))

@@ -72,7 +72,7 @@ internal static class MapBuilder
             ]
         );
 
-    /// <summary>An <c>await</c> is one holder for each value that it holds. The map shows it once.</summary>
+    /// <summary>An <c>await</c> is one holder for each value that it holds. The map shows it once. In each state, the holders that can grow come first.</summary>
     private static IEnumerable<MapCache> CachesOf(
         LinkedProjects linked,
         ImmutableArray<Holder> holders,
@@ -87,6 +87,7 @@ internal static class MapBuilder
         return from members in sources.GroupBy(CacheOf, SymbolEqualityComparer.Default)
             let cache = members.Key!
             let described = byCache[cache]
+                .OrderByDescending(pair => pair.Store.CanGrow && pair.Store.Verdict.State == pair.Holder.State)
                 .GroupBy(
                     pair => (pair.Holder.Kind, pair.Holder.Location),
                     (_, same) => mapper.Describe(same.First().Holder, same.Select(pair => pair.Store))

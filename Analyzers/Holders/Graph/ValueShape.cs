@@ -9,17 +9,17 @@ namespace MemTrace.Analyzers.Holders.Graph;
 /// A library container stands for its elements: <c>Task&lt;List&lt;byte[]&gt;&gt;</c> holds bytes as <c>byte[]</c> does. Only tuples
 /// and pairs have positions, which keep the keys of a dictionary apart from its values.
 /// </remarks>
-internal sealed class Shape(ITypeSymbol type, ShapeTable table)
+internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
 {
     private readonly Dictionary<ITypeSymbol, bool> _related = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<string, bool> _tags = [];
-    private (AccessPath?, Shape)[]? _contents;
+    private (AccessPath?, ValueShape)[]? _contents;
     private int? _kindsHeld;
     private bool? _hasCollection;
     private ShapeKind? _kind;
     private IMethodSymbol[]? _disposals;
-    private Shape[]? _parts;
-    private Shape[]? _layers;
+    private ValueShape[]? _parts;
+    private ValueShape[]? _layers;
     private HashSet<ISymbol>? _bases;
 
     public ITypeSymbol Type => type;
@@ -63,6 +63,8 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
             ]
         ).FirstOrDefault();
 
+    public bool IsAwaitable => !type.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;
+
     public bool KeepsDelegate => IsQuery || HasTag("defers");
 
     /// <summary>It may compute each element when that is asked for.</summary>
@@ -84,14 +86,14 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
         };
 
     /// <summary>The elements of a container, or the positions of a tuple.</summary>
-    public Shape[] Parts => _parts ??= [.. PartsOf(type).Select(table.Of)];
+    public ValueShape[] Parts => _parts ??= [.. PartsOf(type).Select(table.Of)];
 
     /// <summary>This shape, and those of the elements that it stands for.</summary>
-    public Shape[] Layers =>
+    public ValueShape[] Layers =>
         _layers ??= [.. Graphs.Closure([this], outer => outer.Kind == ShapeKind.Tuple ? [] : outer.Parts)];
 
     /// <summary>What an object of a type in source can be at run time.</summary>
-    public Shape[] SelfAndSubtypes =>
+    public ValueShape[] SelfAndSubtypes =>
         field ??=
             Kind == ShapeKind.Object && !type.IsSealed
                 ? [this, .. table.SubtypesOf(type).Where(other => !SymbolFacts.Same(other, type)).Select(table.Of)]
@@ -123,12 +125,12 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
         _related.TryGetValue(other, out var known) ? known : _related[other] = Layers.Any(table.Of(other).IsRelatedTo);
 
     /// <summary>All shapes inside containers and tuples, each with the positions that lead to it.</summary>
-    public IEnumerable<(AccessPath? Path, Shape Shape)> Contents() => _contents ??= [.. Contents([])];
+    public IEnumerable<(AccessPath? Path, ValueShape Shape)> Contents() => _contents ??= [.. Contents([])];
 
     private HashSet<ISymbol> Bases =>
         _bases ??= new(type.SelfAndBases().Select(part => part.OriginalDefinition), SymbolEqualityComparer.Default);
 
-    private IEnumerable<(AccessPath? Path, Shape Shape)> Contents(Shape[] enclosing) =>
+    private IEnumerable<(AccessPath? Path, ValueShape Shape)> Contents(ValueShape[] enclosing) =>
         Layers
             .Except(enclosing)
             .SelectMany(layer =>
@@ -138,13 +140,13 @@ internal sealed class Shape(ITypeSymbol type, ShapeTable table)
                         (part, position) =>
                             part.Contents([.. enclosing, layer])
                                 .Select(inner =>
-                                    ((AccessPath?)new AccessPath(Slot.At(position), inner.Path), inner.Shape)
+                                    ((AccessPath?)new AccessPath(AccessSlot.At(position), inner.Path), inner.Shape)
                                 )
                     )
             );
 
     /// <summary>Two interfaces of the project are related if a class implements both.</summary>
-    private bool IsRelatedTo(Shape other) =>
+    private bool IsRelatedTo(ValueShape other) =>
         other.DerivesFrom(type)
         || (other.Kind == ShapeKind.Object ? SelfAndSubtypes : [this]).Any(own => own.DerivesFrom(other.Type));
 

@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>The code of the project that a library collection calls by itself. No flow shows what that code gets.</summary>
 internal static class CollectionHooks
 {
-    public static IEnumerable<FlowFunction> Of(Slot field, FlowGraph graph)
+    public static IEnumerable<FlowFunction> Of(AccessSlot field, FlowGraph graph)
     {
         // class Frames : Collection<byte[]> { protected override void InsertItem(…) }
         var overrides =

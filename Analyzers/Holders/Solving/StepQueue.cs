@@ -4,7 +4,7 @@ namespace MemTrace.Analyzers.Holders.Solving;
 
 /// <summary>The steps that are still to be taken, and the limits that keep the work in proportion to the code.</summary>
 /// <remarks>Steps near their source come first, so a limit cuts off the long flows and never the short ones.</remarks>
-internal sealed class WorkList
+internal sealed class StepQueue
 {
     public const int MaxCalls = 12;
     public const int MaxPathLength = 8;
@@ -56,7 +56,7 @@ internal sealed class WorkList
             return s_tooDeep;
         if (path?.Length > 2 && !Admits(UsageOf(step.Node), path))
             return s_tooManyForms;
-        return step.Fact.IsSize || TakeRoom(UsageOf(step.Node)) ? null : "they reach one value in too many ways";
+        return step.Fact is SizeFact || TakeRoom(UsageOf(step.Node)) ? null : "they reach one value in too many ways";
     }
 
     private Usage UsageOf(Node value) => _usage.GetOrCompute(value, static _ => new());

@@ -2,9 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -15,9 +13,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private readonly Dictionary<Chain, List<Count>> _along = [];
     private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
     private readonly Dictionary<FlowFunction, bool> _subtracts = [];
-    private readonly Dictionary<Slot, List<Count>> _ofContent = [];
-    private readonly ILookup<Slot, Identity> _reads = solver
-        .Counts.Keys.Union(solver.Calls.Keys)
+    private readonly Dictionary<AccessSlot, List<Count>> _ofContent = [];
+    private readonly ILookup<AccessSlot, Identity> _reads = solver
+        .Counts.Keys.Union(solver.Counts.Count > 0 ? solver.Calls.Keys : Enumerable.Empty<Identity>())
         .Where(bytes => bytes.Scope is HolderScope)
         .ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
     private readonly HashSet<SyntaxNode> _explained =
@@ -39,11 +37,11 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         {
             // using var copy = CountedCopy(); the caller ends the count that its helper has begun.
             var own = Of(bytes);
-            if (bytes.Acquisition is { } acquired && own.Exists(end => end.IsEnd && Ends(acquired.Syntax, end)))
+            if (bytes.Acquisition is { } acquired && CountScopes.AreEndedAfter(acquired, own))
                 counts = counts.ConvertAll(count =>
                     count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count
                 );
-            counts.AddRange(own);
+            counts.AddRange(CountScopes.PairAround(chain, own));
         }
 
         return counts;
@@ -60,7 +58,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         ];
 
     /// <summary>The counts of what is read from a holder.</summary>
-    public List<Count> OfContent(Slot holder) =>
+    public List<Count> OfContent(AccessSlot holder) =>
         _ofContent.GetOrCompute(holder, _ => [.. _reads[holder].SelectMany(Of)]);
 
     /// <summary>An addition in a function or in its helpers whose amount comes from no known bytes. It may be any size.</summary>
@@ -85,13 +83,22 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         });
 
     /// <summary>An addition in the code that the collection in a field calls for its elements.</summary>
-    public SyntaxNode? AdditionInHook(Slot field) =>
+    public SyntaxNode? AdditionInHook(AccessSlot field) =>
         (
             from hook in solver.FollowsSizes ? CollectionHooks.Of(field, graph) : []
             from addition in hook.SinksOf(SinkKind.Add)
                 .Concat(hook.Calls.SelectMany(call => SinksBehind(call, SinkKind.Add)))
             select addition.Sink!.Syntax
         ).FirstOrDefault();
+
+    /// <summary>The code of a function that adds any amount, itself or in a helper.</summary>
+    public IEnumerable<SyntaxNode> AdditionsIn(FlowFunction function) =>
+        function
+            .SinksOf(SinkKind.Add)
+            .Select(addition => addition.Sink!.Syntax)
+            .Concat(
+                HelperCalls(function).Where(call => SinksBehind(call, SinkKind.Add).Any()).Select(call => call.Syntax)
+            );
 
     public bool Subtracts(FlowFunction function) => _subtracts.GetOrCompute(function, HasSubtraction);
 
@@ -156,107 +163,59 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 step.Node.Sink.Counter!
             )
             {
-                IsScaled = step.Fact.IsScaled,
+                IsScaled = step.Fact is SizeFact { Unit: SizeUnit.Multiple },
+                IsPossible = step.Fact is SizeFact { IsPossible: true },
             });
-        var inCallees =
-            from use in solver.Calls.ListAt(bytes)
-            from inner in Of(new(use.Callee, null))
-            select new Count(inner.Kind, use.Call.Syntax, use.Call.Caller, bytes, inner.Counter)
+        var inCallees = solver.Calls.ListAt(bytes).SelectMany(use => AtCall(use.Call, use.Callee, bytes));
+        var distinct = direct.Concat(inCallees).GroupBy(count => count with { Ends = [] }, (_, same) => same.First());
+        return _counts[bytes] = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax.SpanStart)]);
+    }
+
+    /// <summary>The counts that a helper makes for its argument, as its caller sees them.</summary>
+    private IEnumerable<Count> AtCall(FlowCall call, CalleeScope callee, Identity bytes)
+    {
+        var (helper, inside) = (callee.Function, Of(new(callee, null)));
+        if (inside is [])
+            return [];
+
+        var keepingWaits = solver
+            .Awaits.ListAt(callee)
+            .Where(wait => wait.IsInAwaitedTask)
+            .Select(wait => wait.Node.Sink!.Syntax);
+        return from inner in inside
+            let isTrusted = !inner.IsEnd && HasResult(call.Method)
+            let alike = inside.Where(other => other.IsEnd == inner.IsEnd && !other.IsConditional)
+            select new Count(inner.Kind, call.Syntax, call.Caller, bytes, inner.Counter)
             {
-                IsConditional = inner.IsEnd && (inner.IsConditional || !StatementOrder.IsUnconditional(inner.Syntax)),
+                IsConditional = !isTrusted && !CountScopes.AlwaysRun([.. alike], helper, call),
                 IsScaled = inner.IsScaled,
+                IsPossible = inner.IsPossible,
                 IsDelayed =
                     !inner.IsEnd
                     && inner
                         .Function.SinksOf(SinkKind.Await)
-                        .Any(wait => StatementOrder.IsBefore(wait.Sink!.Syntax, inner.Syntax)),
-                End = inner.End is not null && !MayRunOn(use.Call.Results[0]?.Shape) ? use.Call.Syntax : null,
+                        .Any(wait => inner.Function.Control.IsBefore(wait.Sink!.Syntax, inner.Syntax)),
+                EndsWithTask =
+                    inner.EndsWithTask
+                    || (
+                        helper.Symbol.IsAsync && !keepingWaits.Any(wait => helper.Control.IsBefore(inner.Syntax, wait))
+                    ),
+                Ends = inner.Ends.Count > 0 && !MayRunOn(call.Results[0]?.Shape) ? [call.Syntax] : [],
             };
-        return _counts[bytes] = Pair([.. direct.Concat(inCallees).Distinct().OrderBy(count => count.Syntax.SpanStart)]);
+    }
+
+    private static bool HasResult(IMethodSymbol helper)
+    {
+        var onlyEnds = helper.ReturnsVoid || (helper.ReturnType is INamedTypeSymbol { Arity: 0 } type && type.IsTask());
+        return !onlyEnds || helper.Parameters.Any(parameter => parameter.RefKind == RefKind.Out);
     }
 
     /// <summary>A task, a sequence or a delegate that a helper returns may still be counting.</summary>
-    private static bool MayRunOn(Shape? result) =>
+    private static bool MayRunOn(ValueShape? result) =>
         result?.Kind is ShapeKind.Container or ShapeKind.Delegate || result?.IsLazy == true;
 
     private static CountKind KindOf(Step step) =>
-        (step.Node.Sink!.Kind == SinkKind.Add) != (step.Fact.Content == Content.NegatedSize) ? CountKind.Lasting
-        : step.Fact.IsSize ? CountKind.Subtraction
+        (step.Node.Sink!.Kind == SinkKind.Add) != (step.Fact is SizeFact { IsNegated: true }) ? CountKind.Lasting
+        : step.Fact is SizeFact ? CountKind.Subtraction
         : CountKind.Release;
-
-    /// <summary>Replaces an addition and the subtraction that always follows it by one scoped count.</summary>
-    private static List<Count> Pair(List<Count> counts)
-    {
-        var ends = counts.FindAll(count => count.IsEnd);
-        var paired = new List<Count>();
-        foreach (var start in counts.Where(count => !count.IsEnd))
-        {
-            var subtraction = ends.Find(end =>
-                end.Function == start.Function && MayBeOneCounter(start.Counter, end.Counter) && Ends(start.Syntax, end)
-            );
-            if (start.Kind != CountKind.Lasting)
-                paired.Add(start);
-            else if (
-                start.Function.DisposalsOf(start.Syntax) is var disposals
-                && disposals.Exists(disposal => Ends(start.Syntax, disposal))
-            )
-                paired.Add(start with { Kind = CountKind.Scoped, End = disposals is [var only] ? only : null });
-            else
-                paired.Add(
-                    ends.Remove(subtraction) ? start with { Kind = CountKind.Scoped, End = subtraction.Syntax } : start
-                );
-        }
-
-        return [.. paired, .. ends];
-    }
-
-    /// <summary>In <c>_sentBytes += size; quota.Release(size);</c> the count moves. A method can stand for any counter of its class.</summary>
-    private static bool MayBeOneCounter(ISymbol one, ISymbol other) =>
-        (one is IMethodSymbol, other is IMethodSymbol) switch
-        {
-            (true, true) => true,
-            (false, false) => SymbolFacts.Same(one, other),
-            _ => SymbolFacts.Same(one.ContainingType, other.ContainingType),
-        };
-
-    private static bool Ends(SyntaxNode start, Count end) => !end.IsConditional && Ends(start, end.Syntax);
-
-    private static bool Ends(SyntaxNode start, SyntaxNode end) =>
-        (
-            end is UsingStatementSyntax or LocalDeclarationStatementSyntax
-            && StatementOrder.FunctionOf(start) == StatementOrder.FunctionOf(end)
-        ) || StatementOrder.AlwaysFollows(start, end);
-}
-
-/// <summary>An addition or subtraction, or the call of a helper that makes one.</summary>
-internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Function, Identity Bytes, ISymbol Counter)
-{
-    /// <summary>The helper subtracts only on some paths.</summary>
-    public bool IsConditional { get; init; }
-
-    /// <summary>The code that ends a scoped count: a subtraction, a <c>using</c> or the helper's call. Null if that is not known.</summary>
-    public SyntaxNode? End { get; init; }
-
-    /// <summary>The amount is a multiple of the size, so it may be meant for several copies.</summary>
-    public bool IsScaled { get; init; }
-
-    /// <summary>The helper awaits something before it counts.</summary>
-    public bool IsDelayed { get; init; }
-
-    public bool IsEnd => Kind is CountKind.Subtraction or CountKind.Release;
-}
-
-internal enum CountKind
-{
-    /// <summary>The bytes can still be counted when the function returns.</summary>
-    Lasting,
-
-    /// <summary>The function that counts them also ends that count.</summary>
-    Scoped,
-
-    /// <summary>Their size is subtracted.</summary>
-    Subtraction,
-
-    /// <summary>They go to a <c>[ReleasesMemory]</c> member themselves.</summary>
-    Release,
 }

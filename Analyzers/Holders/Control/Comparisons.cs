@@ -1,0 +1,90 @@
+using MemTrace.Analyzers.Common;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Holders.Control;
+
+/// <summary>Decides the tests of a value that is presumed to be above some constants: not null, not empty, or longer than a limit.</summary>
+internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?, bool> isAbove)
+{
+    /// <summary>Presumes that some values are neither null, nor zero, nor empty.</summary>
+    public static Func<IOperation, bool?> Present(ExpressionReader code, Func<IOperation, bool> isPresent)
+    {
+        var comparisons = new Comparisons(IsSubject, constant => constant is null or 0 or 0L or 0U or 0UL);
+        return test =>
+            test switch
+            {
+                IIsNullOperation absence => IsSubject(absence.Operand) ? false : null,
+                _ when Asked(test, "IsEmpty", "IsDefaultOrEmpty", "IsNullOrEmpty") => false,
+                _ when Asked(test, "HasValue", "Any") => true,
+                _ => comparisons.ValueOf(test),
+            };
+
+        bool IsSubject(IOperation value) =>
+            isPresent(code.Bare(value))
+            || isPresent(code.Resolve(value))
+            || Asked(code.Resolve(value), "Length", "LongLength", "Count");
+
+        // The .NET libraries name these members alike.
+        bool Asked(IOperation query, params string[] names) =>
+            names.Contains(ExpressionReader.SymbolOf(query)?.Name)
+            && query.ChildOperations.ToList() is [var only]
+            && IsSubject((only as IArgumentOperation)?.Value ?? only);
+    }
+
+    /// <summary>Null for any other test.</summary>
+    public bool? ValueOf(IOperation test) =>
+        test switch
+        {
+            IBinaryOperation binary when IsBelow(binary.RightOperand) && isSubject(binary.LeftOperand) => Compare(
+                binary.OperatorKind,
+                leftIsGreater: true
+            ),
+            IBinaryOperation binary when IsBelow(binary.LeftOperand) && isSubject(binary.RightOperand) => Compare(
+                binary.OperatorKind,
+                leftIsGreater: false
+            ),
+            IIsPatternOperation match when isSubject(match.Value) => Matches(match.Pattern),
+            _ => null,
+        };
+
+    private bool? Matches(IPatternOperation pattern) =>
+        pattern switch
+        {
+            IConstantPatternOperation constant when IsBelow(constant.Value) => false,
+            IRelationalPatternOperation relation when IsBelow(relation.Value) => Compare(
+                relation.OperatorKind,
+                leftIsGreater: true
+            ),
+            INegatedPatternOperation not => !Matches(not.Pattern),
+            IBinaryPatternOperation { OperatorKind: BinaryOperatorKind.Or } either => Matches(either.LeftPattern)
+                | Matches(either.RightPattern),
+            IBinaryPatternOperation both => Matches(both.LeftPattern) & Matches(both.RightPattern),
+            IListPatternOperation { Patterns: [] } => false,
+
+            // 'is { }' and 'is { Length: > 0 }' test no type, and ask the same of each part.
+            IRecursivePatternOperation { DeconstructionSubpatterns: [] } parts when KeepsType(parts) =>
+                parts.PropertySubpatterns.All(part => Matches(part.Pattern) == true) ? true : null,
+            IDeclarationPatternOperation when KeepsType(pattern) => true,
+            _ => null,
+        };
+
+    private static bool KeepsType(IPatternOperation pattern) =>
+        SymbolFacts.Same(pattern.InputType.WithoutNullable(), pattern.NarrowedType);
+
+    private bool IsBelow(IOperation limit) =>
+        limit.ConstantValue.HasValue
+            ? isAbove(limit.ConstantValue.Value)
+            : limit is IConversionOperation conversion && IsBelow(conversion.Operand);
+
+    private static bool? Compare(BinaryOperatorKind relation, bool leftIsGreater) =>
+        relation switch
+        {
+            BinaryOperatorKind.Equals => false,
+            BinaryOperatorKind.NotEquals => true,
+            BinaryOperatorKind.GreaterThan or BinaryOperatorKind.GreaterThanOrEqual => leftIsGreater,
+            BinaryOperatorKind.LessThan or BinaryOperatorKind.LessThanOrEqual => !leftIsGreater,
+            _ => null,
+        };
+}

@@ -1,0 +1,88 @@
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Holders.Control;
+
+/// <summary>The order of the code in one method, lambda or local function. The first question builds its graph.</summary>
+/// <remarks>Each iteration of a loop has other bytes. So two places in the same loop are compared within one iteration.</remarks>
+/// <param name="body">Null if the compiler writes the function. Nothing is then before anything else.</param>
+/// <param name="outer">The function that a lambda or local function is in.</param>
+internal sealed class ControlFlow(IOperation? body, ControlFlow? outer)
+{
+    private readonly Lazy<ControlFlowGraph?> _blocks = new(
+        () => outer is null ? Create(body) : outer.Nested(body),
+        isThreadSafe: false
+    );
+    private readonly Dictionary<(SyntaxNode, SyntaxNode), bool> _isBefore = [];
+
+    public PointGraph? Graph => field ??= _blocks.Value is { } blocks ? new(blocks) : null;
+
+    /// <inheritdoc cref="PointGraph.At"/>
+    public List<Point> At(SyntaxNode code) => body?.Syntax.Contains(code) == true ? Graph?.At(code) ?? [] : [];
+
+    /// <summary>Whether some path runs one and then the other.</summary>
+    public bool IsBefore(SyntaxNode first, SyntaxNode second) =>
+        first != second && _isBefore.GetOrCompute((first, second), _ => Leads(After(first), At(second)));
+
+    /// <summary>Whether both can run, but no path runs both.</summary>
+    public bool AreExclusive(SyntaxNode one, SyntaxNode other) =>
+        one != other
+        && At(one) is [var first, ..]
+        && At(other) is [var second, ..]
+        && first != second
+        && !IsBefore(one, other)
+        && !IsBefore(other, one);
+
+    public bool IsInLoop(SyntaxNode code) => At(code).Exists(point => CanRepeat(point, without: []));
+
+    /// <summary>Whether a point can run again before any of some code does.</summary>
+    public bool CanRepeat(Point start, IEnumerable<SyntaxNode> without)
+    {
+        HashSet<Point> stops = [.. without.SelectMany(At)];
+        return Graphs
+            .Closure(start.NextOrHandler, point => stops.Contains(point) ? [] : point.NextOrHandler)
+            .Contains(start);
+    }
+
+    /// <summary>Whether the function can return, and does not always throw.</summary>
+    public bool CanReturn() => Graph is null || Leads([Graph.Entry], [Graph.Exit]);
+
+    public IEnumerable<Point> After(SyntaxNode code) => At(code).SelectMany(point => point.AfterEffect);
+
+    public static bool Leads(IEnumerable<Point> starts, List<Point> goal) =>
+        goal is [{ Block: var block }, ..]
+        && Graphs
+            .Closure(starts, point => point.NextOrHandler.Where(next => !point.RepeatsLoop(next, block)))
+            .Exists(goal.Contains);
+
+    private static ControlFlowGraph? Create(IOperation? root) =>
+        root switch
+        {
+            IMethodBodyOperation method => ControlFlowGraph.Create(method),
+            IConstructorBodyOperation constructor => ControlFlowGraph.Create(constructor),
+            IBlockOperation getter => ControlFlowGraph.Create(getter),
+            IFieldInitializerOperation field => ControlFlowGraph.Create(field),
+            IPropertyInitializerOperation property => ControlFlowGraph.Create(property),
+            _ => null,
+        };
+
+    private ControlFlowGraph? Nested(IOperation? closure)
+    {
+        if (_blocks.Value is not { } blocks)
+            return null;
+        if (closure is ILocalFunctionOperation { Symbol: var local })
+            return blocks.LocalFunctions.Contains(local) ? blocks.GetLocalFunctionControlFlowGraph(local) : null;
+
+        return blocks
+            .Blocks.SelectMany(PointGraph.StatementsOf)
+            .SelectMany(statement => statement.DescendantsAndSelf())
+            .OfType<IFlowAnonymousFunctionOperation>()
+            .Where(lambda =>
+                SymbolEqualityComparer.Default.Equals(lambda.Symbol, (closure as IAnonymousFunctionOperation)?.Symbol)
+            )
+            .Select(lambda => blocks.GetAnonymousFunctionControlFlowGraph(lambda))
+            .FirstOrDefault();
+    }
+}

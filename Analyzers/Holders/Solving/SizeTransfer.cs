@@ -1,0 +1,56 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Solving;
+
+/// <summary>Where a size comes from, and what each kind of edge makes of it.</summary>
+internal static class SizeTransfer
+{
+    /// <summary>The size that an edge computes from payload. A number or a reservation that is stored beside payload stands for its size.</summary>
+    public static SizeFact? Measure(Edge edge, PayloadFact payload)
+    {
+        var isReservation =
+            edge.Kind == EdgeKind.Load && payload.Path is { } path && path.Head != edge.Slot && edge.To.IsReservation();
+        if (!isReservation && !IsMeasured(edge, payload))
+            return null;
+
+        var countsBuffers =
+            edge is
+            { From.Shape.Kind: ShapeKind.Container, To.ResultOf.Call.Method.MethodKind: MethodKind.PropertyGet };
+        return new(countsBuffers ? SizeUnit.Buffers : SizeUnit.Elements, edge.From.Shape.ElementSize)
+        {
+            Acquisition = payload.Acquisition,
+            IsPossible = ReadsContent(edge),
+        };
+    }
+
+    /// <summary>A size goes through arithmetic, tuples, tasks and delegates. It is not followed into fields.</summary>
+    public static IEnumerable<FlowFact> Apply(Edge edge, SizeFact size) =>
+        edge.Kind switch
+        {
+            EdgeKind.Move or EdgeKind.Collect or EdgeKind.Await => [size],
+            EdgeKind.Measure => [(size.Unit == SizeUnit.Buffers ? size.Times(null) : size) with { Path = null }],
+            EdgeKind.Scale => [size.Times(edge.Factor)],
+            EdgeKind.Negate => [size with { IsNegated = !size.IsNegated }],
+            EdgeKind.Wrap when size.Path is null => [size with { Path = new(edge.Slot!, null) }],
+            EdgeKind.Load when size.Path?.Head == edge.Slot => [size with { Path = null }],
+            EdgeKind.Invoke => [size with { Write = Write.By(edge) }],
+            _ => [],
+        };
+
+    private static bool IsMeasured(Edge edge, PayloadFact payload) =>
+        edge.To.Shape.Kind == ShapeKind.Number
+        && payload.Path?.Head != AccessSlot.Captured
+        && !payload.IsUnderConstruction
+        && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
+
+    /// <summary><c>page[0]</c>, <c>ReadInt32(page)</c>: a number in the bytes is their size only if their format says so.</summary>
+    private static bool ReadsContent(Edge measure)
+    {
+        var reader = measure.To.ResultOf is var (call, _) && call.Syntax == measure.Syntax ? call.Method : null;
+        var isElement =
+            measure.Kind == EdgeKind.Move || reader?.AssociatedSymbol is IPropertySymbol { IsIndexer: true };
+        return measure.From.Shape.IsBuffer && (isElement || reader?.HasTag("decodes") == true);
+    }
+}

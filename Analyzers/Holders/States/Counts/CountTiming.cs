@@ -1,0 +1,114 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Compares when a count is in force with when a holder has the bytes.</summary>
+internal static class CountTiming
+{
+    /// <summary>Whether the count is still in force when the holder loses the bytes. A field keeps them after the call.</summary>
+    public static bool Lasts(Count count, Chain chain)
+    {
+        var isOfTask =
+            IsInsideTask(count.Syntax, chain)
+            || (count.EndsWithTask && count.Ends.Any(end => IsInsideTask(end, chain)));
+        if (chain.Arrival.Kind != HolderKind.Await)
+            return isOfTask || count.Kind == CountKind.Lasting;
+        return count.IsEnd ? UnpinsAfter(count, chain) : !EndsBefore(count, chain);
+    }
+
+    /// <summary><c>await turn; _bytes += copy.Length;</c>, in the member that has the copy or in a task that it starts.</summary>
+    public static bool BeginsAfterAwait(Count count, Chain chain) =>
+        chain.Arrival.Kind switch
+        {
+            HolderKind.Await => !count.IsEnd
+                && count.Function == chain.Store.Function
+                && count.Function.Control.IsBefore(chain.Store.Syntax, count.Syntax),
+            HolderKind.Task => count.IsDelayed && IsInsideTask(count.Syntax, chain),
+            _ => false,
+        };
+
+    /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
+    public static bool RunsAfterWait(Count count, Chain chain)
+    {
+        if (count.IsEnd || EngineChoice.PathsCheckTiming(chain) || !count.Function.IsLambda)
+            return false;
+
+        return chain.Arrival.Kind == HolderKind.Field
+            ? chain.Captures.LastOrDefault()?.Step.Node.Lambda == count.Function
+            : IsScheduled(chain) && chain.Store.Syntax.Contains(count.Syntax);
+    }
+
+    /// <summary><c>new Timer(Send, copy, delay, period)</c>: the bytes wait before any code of the task runs.</summary>
+    public static bool IsScheduled(Chain task) =>
+        task.Store.Function.Calls.Exists(call => call.Syntax == task.Store.Syntax && call.Method.HasTag("schedules"));
+
+    /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that refuses has counted nothing.</summary>
+    public static bool IsRefused(Count count, Chain chain) =>
+        !count.IsEnd
+        && CountScopes.SuccessOf(count) is { } success
+        && chain.Frames.Any(frame =>
+            frame.Function == count.Function
+            && frame.Function.Skips(frame.Syntax, test => test.Syntax == count.Syntax ? success : null)
+        );
+
+    /// <summary><c>if (urgent) _urgent.Add(copy); else _bytes += copy.Length;</c></summary>
+    public static bool IsOnOtherBranch(Count count, Chain chain) =>
+        chain.Frames.Any(frame =>
+            frame.Function == count.Function && frame.Function.Control.AreExclusive(frame.Syntax, count.Syntax)
+        );
+
+    /// <summary><c>worker.Join()</c>, <c>using var timer = new Timer(…)</c>: code after the start of background work that may end it.</summary>
+    public static SyntaxNode? EndOfTask(Chain chain)
+    {
+        if (chain.Arrival.Kind != HolderKind.Task)
+            return null;
+
+        var waits =
+            from frame in chain.Frames
+            let calls = frame
+                .Function.Calls.Where(call => call.Method.IsLibrary() && call.Method.HasTag("waits"))
+                .Select(call => call.Syntax)
+            where frame.Function.AnyOf(calls).AlwaysFollows(frame.Syntax)
+            select calls.Last();
+        return waits.Concat(chain.Store.Function.DisposalsOf(chain.Store.Syntax)).FirstOrDefault();
+    }
+
+    /// <summary>A task has its own count, or ends the one that it was given.</summary>
+    public static bool IsInsideTask(SyntaxNode code, Chain chain) =>
+        chain.Captures.Any(link => link.Syntax.Contains(code));
+
+    /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
+    private static bool EndsBefore(Count count, Chain wait)
+    {
+        // A variable is often read after the wait only for its length.
+        if (count.Ends is [] || EngineChoice.PathsCheckTiming(wait) || !wait.Arrival.Step.IsInAwaitedTask)
+            return false;
+
+        var ends = count.Ends.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));
+        var hasEnded = wait.Frames.Any(frame =>
+            frame.Function == count.Function
+            && ends.Any(end => frame.Function.Control.IsBefore(end, frame.Syntax))
+            && !ends.Any(end => frame.Function.Control.IsBefore(frame.Syntax, end))
+        );
+        var outlivesCaller = wait.Store.Function.Symbol is { IsAsync: true, ReturnsVoid: true };
+        return hasEnded
+            || (count.Function != wait.Store.Function && (outlivesCaller || ReturnsBytes(count.Function, wait)));
+    }
+
+    /// <summary><c>var page = cache.Pin(id); await SendAsync(page.Data); page.Unpin();</c>: the cache counts a pinned page.</summary>
+    private static bool UnpinsAfter(Count count, Chain wait) =>
+        count.Kind == CountKind.Release
+        && !wait.Payload.IsCopy
+        && (
+            IsInsideTask(count.Syntax, wait) || !count.Function.AnyOf([count.Syntax]).AlwaysPrecedes(wait.Store.Syntax)
+        );
+
+    /// <summary>A function that has returned the bytes has ended its own counts. An iterator that yields them has not.</summary>
+    private static bool ReturnsBytes(FlowFunction function, Chain chain) =>
+        chain.Links.Any(link => link.Step.Node == function.Outputs[0] && link.Syntax is not YieldStatementSyntax);
+}

@@ -1,0 +1,94 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>The counts that belong to a whole field: of its content, of its removals, and of the field that its bytes come from.</summary>
+internal sealed class FieldCounts(CountTable counts, StoreIndex stores, Removals removals, PassedFields passed)
+{
+    private readonly Dictionary<AccessSlot, bool> _isSubtracted = [];
+    private readonly Dictionary<(AccessSlot, AccessSlot), bool> _isEmptiedWith = [];
+
+    /// <summary><c>_last = copy; _bytes += _last.Length;</c>. An element that is counted on its way into a field, as for a retry, measures only itself.</summary>
+    public Count? MeasureOf(AccessSlot field) =>
+        counts
+            .OfContent(field)
+            .FirstOrDefault(count => count.Kind == CountKind.Lasting && !stores.Of(count.Bytes).Any());
+
+    /// <summary>The release of a pinned page. It also covers a view of that page in the same object.</summary>
+    public Count? ReleaseOf(Chain chain, AccessSlot field)
+    {
+        var pins =
+            from other in counts.HasReleases
+                ? stores.SiblingsOf(chain).Select(sibling => sibling.Arrival.Field!).Distinct()
+                : []
+            where other.IsBeside(field)
+            where IsSpanOrMemory(field.Type!) || IsEmptiedWith(field, other)
+            select other;
+        return pins.Prepend(field)
+            .SelectMany(counts.OfContent)
+            .FirstOrDefault(count => count.Kind == CountKind.Release);
+    }
+
+    /// <summary>The bytes come from a counted field. Their count moves with them, or lasts for as long as they are in both fields.</summary>
+    public bool BringsItsCount(Chain chain, AccessSlot field)
+    {
+        if (chain.Start is not HolderScope { Holder: var origin } || passed.CountAtStart(chain) == FieldCount.None)
+            return false;
+
+        // Array.Resize(ref _buffer, size): the copy replaces the bytes that are counted.
+        if (chain.Payload.IsCopy)
+            return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
+        var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
+        // An index loses the bytes together with their field. Two lists may also pass them back and forth.
+        var staysCounted = (IsEmptiedWith(field, origin) || stores.Moves(field, origin)) && !MayEnd(chain);
+        return origin == field || IsSubtracted(field) || isNeverSubtracted || staysCounted;
+    }
+
+    public bool MayEnd(Chain chain) =>
+        counts.Along(chain).Exists(count => count.IsEnd && !CountTiming.IsOnOtherBranch(count, chain));
+
+    public bool IsSubtracted(AccessSlot field) => _isSubtracted.GetOrCompute(field, HasSubtraction);
+
+    /// <summary>A call that adds the size, and takes it back if its own store fails, subtracts nothing for this field.</summary>
+    private bool HasSubtraction(AccessSlot field) =>
+        counts
+            .OfContent(field)
+            .GroupBy(count => count.Syntax)
+            .Any(call =>
+                call.Any(count =>
+                    count.IsEnd && !(count.IsConditional && call.Any(other => other.Kind == CountKind.Lasting))
+                )
+            );
+
+    /// <summary>An index beside a counted list loses an element wherever the list subtracts one.</summary>
+    public bool IsEmptiedWith(AccessSlot field, AccessSlot counted) =>
+        _isEmptiedWith.GetOrCompute((field, counted), _ => HasRemoversOf(field, counted));
+
+    private bool HasRemoversOf(AccessSlot field, AccessSlot counted)
+    {
+        var subtractors = SubtractorsOf(counted);
+
+        return subtractors is not []
+            && subtractors.TrueForAll(subtractor =>
+                removals.Removes(subtractor, field)
+                || removals
+                    .Of(field)
+                    .Any(own => own.Calls.Exists(call => SymbolFacts.Same(call.Method, subtractor.Symbol)))
+            );
+    }
+
+    /// <summary>The functions that subtract as they remove from a field, themselves or through a private helper.</summary>
+    private List<FlowFunction> SubtractorsOf(AccessSlot field) =>
+        Graphs
+            .Closure(removals.Of(field), remover =>
+                remover.Symbol.DeclaredAccessibility == Accessibility.Private && !counts.Subtracts(remover)
+                    ? removals.CallersOf(remover, field)
+                    : []
+            )
+            .FindAll(counts.Subtracts);
+
+    public bool IsEmptiedAtSubtraction(AccessSlot field) => removals.Of(field).Any(counts.Subtracts);
+}
