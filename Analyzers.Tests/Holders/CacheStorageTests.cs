@@ -23,6 +23,58 @@ public class ReadThrough(ICache inner, Disk disk)
         );
 
     [Fact]
+    public Task CacheThatAnEntryRefersTo_IsNoPayload() =>
+        CheckAsync(
+            """
+public abstract class Store { public byte[] Header = []; }
+public class Frames : Store { [LendsMemory] public Frame Get(int id) => new(this, new(new byte[id])); }
+public sealed record Body(byte[] Data);
+public sealed record Frame(Store Owner, Body Body);
+private readonly List<byte[]> _headers = [];
+private readonly List<byte[]> _bodies = []; // MT1010
+public void KeepHeader(Frames frames) => _headers.Add(frames.Get(1).Owner.Header.ToArray());
+public void KeepBody(Frames frames) => _bodies.Add(frames.Get(1).Body.Data.ToArray());
+"""
+        );
+
+    [Fact]
+    public Task PartOfAnEntryThatRegistersItself_StaysInTheCache() =>
+        CheckAsync(
+            """
+public class Pool
+{
+    public readonly Stack<Block> Free = [];
+    public readonly List<byte[]> Samples = []; // MT1010
+}
+public class Block(Pool pool)
+{
+    public byte[] Data = [];
+    public void Return() => pool.Free.Push(this);
+    public void Sample() => pool.Samples.Add(Data.ToArray());
+}
+public sealed record Row(Block Block);
+public interface IRows { [LendsMemory(GrowingOnly = true)] Row Get(int id); }
+private readonly List<Block> _kept = []; // MT1010
+public void Use(IRows rows) { var block = rows.Get(1).Block; block.Sample(); block.Return(); }
+public void Keep(IRows rows) => _kept.Add(rows.Get(2).Block);
+"""
+        );
+
+    [Theory]
+    [InlineData("lists.Get(2).Items.Add(lists.Get(1).Items[0]);", "// MT5001")]
+    [InlineData("lists.Get(2).Items.Add(lists.Get(1).Items[0].ToArray());", "// MT1010")]
+    [InlineData("_own.Items.Add(lists.Get(1).Items[0]);", "// MT1010")]
+    public Task ElementThatMovesBetweenEntries_IsNoProvedFault(string move, string expected) =>
+        CheckAsync(
+            $$"""
+public class ListEntry { public readonly List<byte[]> Items = []; } {{expected}}
+public interface ILists { [LendsMemory(GrowingOnly = true)] ListEntry Get(int id); }
+private readonly ListEntry _own = new();
+public void Move(ILists lists) { {{move}} }
+"""
+        );
+
+    [Fact]
     public Task InjectedService_IsAPartOnlyIfTheCacheTakesEntriesOutOfIt() =>
         CheckAsync(
             """

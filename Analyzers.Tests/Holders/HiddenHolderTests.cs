@@ -54,6 +54,23 @@ public void Save() => _snapshot = _flushing.ToList();
 """
         );
 
+    [Theory]
+    [InlineData("_meter.Add(copy.Length);", "")]
+    [InlineData("", "// MT1010")]
+    public Task MoveOutOfAFieldThatNeverSubtracts_IsCountedOnlyIfEachStoreIs(string count, string expected) =>
+        CheckAsync(
+            $$"""
+private readonly Meter _meter = new();
+[SuppressMessage("MemTrace.Reporting", "MT1010")]
+private readonly Queue<byte[]> _staged = [];
+private readonly List<byte[]> _committed = []; {{expected}}
+public class Meter { public void Add([ReportsMemory] long bytes) { } }
+public void Stage() { var copy = cache.Get(1).Data.ToArray(); _meter.Add(copy.Length); _staged.Enqueue(copy); }
+public void Restage() { var copy = cache.Get(2).Data.ToArray(); {{count}} _staged.Enqueue(copy); }
+public void Commit() => _committed.Add(_staged.Dequeue());
+"""
+        );
+
     [Fact]
     public Task ElementThatGoesBack_IsNoNewStore() =>
         CheckAsync(

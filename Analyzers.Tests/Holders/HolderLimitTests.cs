@@ -197,6 +197,58 @@ public sealed class HolderLimitTests
             """
         );
 
+    [Fact]
+    public Task LendersWithTheSameShortName_HaveALimitEach() =>
+        CheckAsync(
+            $$"""
+            public static class Other { public interface ICache { [LendsMemory] Page Get(int id); } }
+            public void First() => Pass0(cache.Get(1).Data); // MT5001
+            public void Second(Other.ICache other) => Pass0(other.Get(2).Data); // MT5001
+            {{Repeat(StepQueue.MaxCalls, call => $"void Pass{call}(byte[] data) => Pass{call + 1}(data);")}}
+            void Pass{{StepQueue.MaxCalls}}(byte[] data) { }
+            """
+        );
+
+    [Fact]
+    public void LimitThatIsReachedAtAnAwait_IsOneOfItsLenders()
+    {
+        var source = $$"""
+            public class Reader(ICache cache)
+            {
+                public async Task ReadAsync(Task turn)
+                {
+                    Page[] pages = [{{Repeat(200, id => $"cache.Get({id}),")}}];
+                    {{Repeat(150, _ => "await turn;")}}
+                    GC.KeepAlive(pages);
+                }
+            }
+            """;
+
+        var holders = In(Project("App", Cache + source));
+
+        Assert.True(Assert.Single(holders, holder => holder.Kind == HolderKind.Unchecked).IsLimit);
+    }
+
+    [Theory]
+    [InlineData("", "a field has only a pointer to them")]
+    [InlineData("trace.Add(data.Length);", "nothing counts them")]
+    public void FieldWithAPointer_IsALimitUnlessItIsCounted(string count, string reason)
+    {
+        var source = $$"""
+            public unsafe class Reader(ICache cache, MemoryTrace trace)
+            {
+                private byte* _position;
+                private readonly List<byte[]> _names = [];
+                public void Seek() { var data = cache.Get(1).Data; {{count}} fixed (byte* start = data) _position = start; }
+                public void Note(int length) => _names.Add(new ReadOnlySpan<byte>(_position, length).ToArray());
+            }
+            """;
+
+        var behind = In(Project("App", Cache + source)).Where(holder => holder.Symbol.Name != "_position");
+
+        Assert.Equal(reason, Assert.Single(behind).Stores[0].Verdict.Reason);
+    }
+
     private static string Repeat(int times, Func<int, string> code) =>
         string.Concat(Enumerable.Range(0, times).Select(code));
 }

@@ -41,6 +41,33 @@ public sealed class SolutionHolderTests : IDisposable
     }
 
     [Fact]
+    public async Task UndecidedField_IsShownOnce_IfAProjectAboveHasAShorterChain()
+    {
+        var core = Load(
+            "Core",
+            HolderRun.Cache
+                + """
+                public class Tokens
+                {
+                    private readonly List<byte[]> _all = [];
+                    public void Add(byte[] data, int tag) => _all.Add(data[..(tag & 15)]);
+                    public void Read(ICache cache, int tag) => Forward(cache.Get(1), tag);
+                    private void Forward(Page page, int tag) => Add(page.Data, tag);
+                }
+                """
+        );
+        var app = Load(
+            "App",
+            "public class Login { public void Run(ICache cache, Tokens tokens, int tag) => tokens.Add(cache.Get(2).Data, tag); }",
+            core
+        );
+
+        var result = await CheckAsync(core, app);
+
+        Assert.True(Assert.Single(result.Findings, finding => finding.Message.Contains("'Tokens._all'")).IsUndecided);
+    }
+
+    [Fact]
     public async Task EntryForAFlowFromASibling_StaysWhileThatSiblingIsNotChecked()
     {
         var (projects, corrected) = (Siblings(), Siblings(sent: "[]"));

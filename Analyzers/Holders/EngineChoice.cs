@@ -10,7 +10,7 @@ namespace MemTrace.Analyzers.Holders;
 /// The path engine is exact where it knows each step, so it settles the doubts there. It knows no storage, pins, hooks or payload of an
 /// entry, so a verdict that rests on one of those overrules it. Any other store is judged by both, and the rules show one finding.
 /// </remarks>
-internal sealed class EngineChoice(CountCoverage coverage, Caches caches, AwaitedCalls awaited)
+internal sealed class EngineChoice(CountCoverage coverage, Caches caches, AsyncCallees callees)
 {
     /// <summary>Of another project's annotation lines, the path engine knows only those about that project's own members.</summary>
     public static bool PathsKnow(Source source, SourceProject caller, ShapeTable shapes) =>
@@ -39,7 +39,7 @@ internal sealed class EngineChoice(CountCoverage coverage, Caches caches, Awaite
             chain.Payload.IsTracked
             && (
                 coverage.GapsOf(chain).TrueForAll(one => CountTiming.IsOnOtherBranch(one.Count, chain))
-                || awaited.IsDoneBeforeFirstAwait(chain)
+                || callees.IsDoneBeforeFirstAwait(chain)
             );
         return isLeft ? new(HolderState.LeftToPaths, "they are a tracked copy") { Count = FieldCount.Known } : null;
     }

@@ -145,7 +145,7 @@ internal sealed class FlowGraph
             .Select(FunctionOf)
             .Any(callee =>
                 callee
-                    .AnyOf(
+                    .AnyOfPlaces(
                         callee
                             .Code.Definitions.Of(callee.Symbol.Parameters[port - 1])
                             .Select(one => (one.Writer as IAssignmentOperation)?.Syntax)

@@ -124,14 +124,14 @@ internal sealed class SliceLength(FlowFunction function, IOperation? buffer)
     {
         var large = new Comparisons(other => Code.AreAlike(other, number), IsSmallLimit);
         var writes = Definitions.VariableOf(number) is { } variable ? Code.Definitions.ChangesOf(variable) : [];
-        var tests = Code.Definitions.Comparisons.Where(test => large.ValueOf(test) is not null);
+        var tests = Code.Definitions.Tests.Where(test => large.ValueOf(test) is not null);
         return tests.Any(test => function.Control.IsBefore(test.Syntax, number.Syntax) && Limits(test));
 
         bool Limits(IOperation test)
         {
             var laterWrites = writes.Where(write => function.Control.IsBefore(test.Syntax, write)).ToList();
             var largeValueLeavesOrIsReplaced =
-                function.AnyOf(laterWrites, large.ValueOf).Between(null, number.Syntax) is null;
+                function.AnyOfPlaces(laterWrites, large.ValueOf).Between(null, number.Syntax) is null;
             var changesOnlyWhileSmall = laterWrites.Exists(write => function.Skips(write, large.ValueOf));
             return largeValueLeavesOrIsReplaced || changesOnlyWhileSmall;
         }

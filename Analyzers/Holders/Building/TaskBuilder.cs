@@ -68,12 +68,12 @@ internal sealed class TaskBuilder(MemberBuilder member, GraphWriter writer)
         {
             foreach (var task in race.Arguments.OfType<Node>().Where(task => task.Shape.IsAwaitable))
             {
-                var work = task.Calls();
+                var work = task.TaskCalls();
                 var waits = race
                     .Caller.SinksOf(SinkKind.Await)
                     .Select(wait => wait.Sink!)
-                    .Where(wait => !wait.AwaitedCalls().Contains(race) && wait.AwaitedCalls().Exists(work.Contains));
-                var laterWaits = race.Caller.AnyOf(waits.Select(wait => wait.Syntax)) with { EndsAtThrow = true };
+                    .Where(wait => !wait.AwaitedCalls.Contains(race) && wait.AwaitedCalls.Exists(work.Contains));
+                var laterWaits = race.Caller.AnyOfPlaces(waits.Select(wait => wait.Syntax)) with { EndsAtThrow = true };
                 if (!laterWaits.AlwaysFollows(race.Syntax))
                     writer.At(race.Caller, race.Syntax, () =>
                         Drop(task, isPossible: task.Origins().Exists(IsKnownElsewhere))

@@ -48,7 +48,7 @@ internal sealed class CollectionCounts
 
     private CountTable Follow(Func<AccessSlot, IEnumerable<Node>> startsOf)
     {
-        var solver = new Solver(_graph) { FollowsSizes = true };
+        var solver = new Solver(_graph, sources: []) { FollowsSizes = true };
         var starts =
             from scope in _places.Select(place => new HolderScope(place))
             from node in startsOf(scope.Holder)

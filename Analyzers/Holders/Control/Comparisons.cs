@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -16,19 +17,17 @@ internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?
             test switch
             {
                 IIsNullOperation absence => IsSubject(absence.Operand) ? false : null,
-                _ when Asked(test, "IsEmpty", "IsDefaultOrEmpty", "IsNullOrEmpty") => false,
-                _ when Asked(test, "HasValue", "Any") => true,
+                _ when Asked(test, "vacant") => false,
+                _ when Asked(test, "occupied") => true,
                 _ => comparisons.ValueOf(test),
             };
 
         bool IsSubject(IOperation value) =>
-            isPresent(code.Bare(value))
-            || isPresent(code.Resolve(value))
-            || Asked(code.Resolve(value), "Length", "LongLength", "Count");
+            isPresent(code.Bare(value)) || isPresent(code.Resolve(value)) || Asked(code.Resolve(value), "amount");
 
-        // The .NET libraries name these members alike.
-        bool Asked(IOperation query, params string[] names) =>
-            names.Contains(ExpressionReader.SymbolOf(query)?.Name)
+        bool Asked(IOperation query, string tag) =>
+            ExpressionReader.SymbolOf(query) is { ContainingType: { } type } member
+            && ModelTable.Shipped.HasTag(tag, type.Name, member.Name)
             && query.ChildOperations.ToList() is [var only]
             && IsSubject((only as IArgumentOperation)?.Value ?? only);
     }

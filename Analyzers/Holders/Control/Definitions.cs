@@ -13,7 +13,7 @@ internal sealed class Definitions
     private readonly Dictionary<Definition, HashSet<Point>> _reached = [];
 
     /// <summary>The comparisons and pattern tests of the member.</summary>
-    public List<IOperation> Comparisons { get; } = [];
+    public List<IOperation> Tests { get; } = [];
 
     public static ISymbol? VariableOf(IOperation? operation) =>
         operation switch
@@ -33,17 +33,17 @@ internal sealed class Definitions
         foreach (var operation in root.Descendants())
         {
             if (operation is IBinaryOperation { Type.SpecialType: SpecialType.System_Boolean } or IIsPatternOperation)
-                Comparisons.Add(operation);
+                Tests.Add(operation);
             if (VariableOf(operation) is not { } variable)
                 continue;
 
             var (uses, writer) = (UsesOf(variable), WriterOf(operation));
             if (writer is not null)
                 uses.Definitions.Add(new(variable, operation, writer));
-            if (
+            var usesOldValue =
                 writer is null or ICompoundAssignmentOperation or ICoalesceAssignmentOperation
-                || operation.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref }
-            )
+                || operation.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref };
+            if (usesOldValue)
                 uses.Reads.Add(operation);
             if (operation.Parent is IIncrementOrDecrementOperation step)
                 uses.Increments.Add(step.Syntax);

@@ -104,25 +104,19 @@ internal sealed class ExpressionReader(Definitions definitions, Func<SyntaxNode,
     /// <summary>A variable of a loop or of a pattern is a part of the value that is enumerated or matched.</summary>
     private static IOperation? SourceOf(Definition definition)
     {
-        if (
-            definition.Value is not null
-            || definition.Writer is null or IAssignmentOperation or IInvocationOperation
-            || definition.IsBlank
-        )
+        var isWrittenWhole =
+            definition
+            is { Value: not null }
+                or { IsBlank: true }
+                or { Writer: null or IAssignmentOperation or IInvocationOperation };
+        if (isWrittenWhole)
             return definition.Value ?? definition.Writer;
-
         var whole = definition.Writer;
-        while (
-            whole
-                is not (
-                    null
-                    or IForEachLoopOperation
-                    or IIsPatternOperation
-                    or ISwitchOperation
-                    or ISwitchExpressionOperation
-                )
-        )
+        while (whole is not null && !TakesValueApart(whole))
             whole = whole.Parent;
         return whole?.ChildOperations.First();
     }
+
+    private static bool TakesValueApart(IOperation operation) =>
+        operation is IForEachLoopOperation or IIsPatternOperation or ISwitchOperation or ISwitchExpressionOperation;
 }

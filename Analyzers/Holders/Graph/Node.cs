@@ -66,7 +66,7 @@ internal sealed class Node(ValueShape shape, FlowFunction function, SyntaxNode s
             .Where(term => term != this);
 
     /// <summary>For a task, the calls that it stands for: <c>Task.WhenAll(SendAsync(copy), flush)</c> has the send, too.</summary>
-    public List<FlowCall> Calls()
+    public List<FlowCall> TaskCalls()
     {
         return [.. Graphs.Closure([this], TasksIn).Select(task => task.ResultOf?.Call).OfType<FlowCall>()];
 
@@ -115,7 +115,8 @@ internal sealed record Sink(SinkKind Kind, SyntaxNode Syntax, string? Reason = n
     /// <summary>The task that an <c>await</c> waits for.</summary>
     public Node? Task { get; init; }
 
-    public List<FlowCall> AwaitedCalls() => Task?.Calls() ?? [];
+    /// <summary>Ask only when the whole member is built, because later code can add tasks to a list.</summary>
+    public List<FlowCall> AwaitedCalls => field ??= Task?.TaskCalls() ?? [];
 
     /// <summary>The counter that is changed, or the member that reports or releases.</summary>
     public ISymbol? Counter { get; init; }

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
@@ -14,7 +15,11 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
     public bool IsCursor =>
         Step.Payload is { IsCopy: false, Write.Kind: WriteKind.Assign } && Field?.IsInEnumerator == true;
 
-    public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink is null;
+    /// <summary>The field has only the address of the bytes. Any code may write there before the next read.</summary>
+    public bool IsBehindPointer =>
+        AccessPath.Prepend(Field!, Stored.Path).Slots.Any(slot => slot.Type is IPointerTypeSymbol);
+
+    public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
     /// <summary>What a read of the field gives.</summary>
     public PayloadFact Stored =>

@@ -7,6 +7,9 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Finds the payload in a cached value, and drops each fact that the type of its node rules out.</summary>
 internal sealed class PayloadTypes(ShapeTable shapes)
 {
+    /// <summary>The classes and interfaces that lend entries.</summary>
+    public IReadOnlyList<ITypeSymbol> Lenders { get; init; } = [];
+
     /// <summary>The payload of a value that comes from a cache.</summary>
     public IEnumerable<PayloadFact> In(ValueShape value, PayloadFact fact)
     {
@@ -26,7 +29,8 @@ internal sealed class PayloadTypes(ShapeTable shapes)
 
         // A tag or a document of a library can return bytes, and may have none.
         return Find(member, entry, kind, part =>
-                shapes.WithImplementations(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
+                !LeadsBackToCache(part)
+                && shapes.WithImplementations(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
             )
             .Select(part =>
                 hasOwnBuffer && entry.Entry!.Kind == ShapeKind.Object && part.Entry?.Kind == ShapeKind.Library
@@ -111,6 +115,9 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     private bool MayHave(ValueShape value, ShapeKind buffer) =>
         shapes.Has(value, buffer)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
+
+    /// <summary><c>page.Owner</c>: the cache is no part of its entry, and neither are the devices and pools that it has.</summary>
+    private bool LeadsBackToCache(ValueShape part) => part.Kind == ShapeKind.Object && Lenders.Any(part.MayBe);
 
     /// <summary>Strings are payload only where nothing else can be.</summary>
     private ShapeKind KindIn(ValueShape value) =>

@@ -8,8 +8,6 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Finds the members that return cached bytes, and starts a flow at each call of one.</summary>
 internal sealed class Sources(FlowGraph graph, Solver solver)
 {
-    public List<Source> Members { get; } = In(graph);
-
     /// <summary>The types of the entry objects that are lent.</summary>
     public HashSet<ValueShape> Entries { get; } = [];
 
@@ -28,10 +26,10 @@ internal sealed class Sources(FlowGraph graph, Solver solver)
         return [.. sources.Distinct().OrderBy(source => !source.Method.IsAbstract)];
     }
 
-    public void StartAtCalls()
+    public void StartAtCalls(List<Source> members)
     {
         var started = new HashSet<Node>();
-        foreach (var source in Members)
+        foreach (var source in members)
         {
             var (method, port, scope) = (source.Method, source.Port, new SourceScope(source));
             var origin = new PayloadFact

@@ -31,7 +31,8 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             .Count(path => path.Head.Field is not null);
         var storesDelegate = write.Holder is not null && step.Payload.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
-        var isInCache = write.Place is { Head: var outermost } && solver.IsStorage(outermost);
+        var isInCache =
+            (write.Place is { Head: var outermost } && solver.IsStorage(outermost)) || step.Payload.RegistersItself;
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
         {
             Keep(step);

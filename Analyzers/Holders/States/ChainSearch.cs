@@ -84,7 +84,7 @@ internal sealed class ChainSearch
         )
             return true;
 
-        return !wait.AwaitedCalls().Exists(call => call.Syntax == acquisition)
+        return !wait.AwaitedCalls.Exists(call => call.Syntax == acquisition)
             && node.Function.Control.IsBefore(acquisition, wait.Syntax);
     }
 
@@ -95,6 +95,6 @@ internal sealed class ChainSearch
             .SelectMany(alias => alias.Out)
             .Any(use =>
                 use is { Kind: EdgeKind.Load, To.Sink.Kind: SinkKind.Await }
-                && use.Function.AnyOf([use.Syntax]).AlwaysPrecedes(wait.Syntax)
+                && use.Function.AnyOfPlaces([use.Syntax]).AlwaysPrecedes(wait.Syntax)
             );
 }

@@ -5,16 +5,34 @@ using MemTrace.Analyzers.Holders.Solving;
 
 namespace MemTrace.Analyzers.Holders.States;
 
-/// <summary>Tells the objects of a queue class apart. A holder is a field, so all of them seem to have the payload.</summary>
-internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph)
+/// <summary>Tells the objects of a class apart. A holder is a field, so all of them seem to have the payload.</summary>
+internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, HashSet<Node> cachedObjects)
 {
     private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
+
+    public StoreVerdict? DoubtAbout(Chain chain) => AboutWrittenObject(chain) ?? AboutReadObject(chain);
+
+    /// <summary><c>target.Items.Add(source.Items[0])</c> takes no memory outside the cache if the target is cached too.</summary>
+    private StoreVerdict? AboutWrittenObject(Chain chain)
+    {
+        if (chain is not { Arrival.Field: { } holder, Payload.IsCopy: false })
+            return null;
+        var accesses = chain
+            .Links.Where(link => link.Step.Edge is { Kind: EdgeKind.Load } load && load.Slot == holder)
+            .ToList();
+        var staysInEntries =
+            accesses is [{ Role: LinkRole.Move }, .., { Role: LinkRole.Origin }]
+            && accesses.TrueForAll(access => cachedObjects.Contains(access.Step.Edge!.From));
+        return staysInEntries
+            ? new(HolderState.Undecided, "they may only move between cached entries", accesses[0].Syntax)
+            : null;
+    }
 
     /// <summary>
     /// <c>_replies.Put(copy); _requests.Put(received); Keep(_requests.Take());</c>: the chain reads an object that is filled in the
     /// same way, but never with payload.
     /// </summary>
-    public StoreVerdict? DoubtAbout(Chain chain)
+    private StoreVerdict? AboutReadObject(Chain chain)
     {
         if (
             chain.Start is not HolderScope { Holder: var holder }

@@ -9,7 +9,7 @@ internal sealed class MinorStores(
     StoreIndex stores,
     PassedFields passed,
     HolderGrowth growth,
-    AwaitedCalls awaited
+    AsyncCallees callees
 )
 {
     /// <summary>Null if the store is not minor.</summary>
@@ -33,7 +33,7 @@ internal sealed class MinorStores(
         !wait.Payload.IsCopy && !SendsBorrow(wait) ? "it only borrows them"
         : wait.Payload.IsInFixedBuffer ? "they are in a buffer of a fixed size"
         : IsAlsoInField(wait) ? "a field has the same bytes"
-        : awaited.GoBackToCache(wait, passed.SourceOf(wait)) ? "it waits only for the cache"
+        : callees.GoBackToCache(wait, passed.SourceOf(wait)) ? "it waits only for the cache"
         : null;
 
     private string? ReasonForCarrier(Chain chain) =>
@@ -63,10 +63,10 @@ internal sealed class MinorStores(
             where
                 !(
                     count.EndsWithTask
-                    && wait.Arrival.Step.Node.Sink!.AwaitedCalls().Exists(call => call.Syntax == count.Syntax)
+                    && wait.Arrival.Step.Node.Sink!.AwaitedCalls.Exists(call => call.Syntax == count.Syntax)
                 )
             select count.Syntax;
-        return wait.Store.Function.AnyOf(subtractions).AlwaysPrecedes(wait.Store.Syntax);
+        return wait.Store.Function.AnyOfPlaces(subtractions).AlwaysPrecedes(wait.Store.Syntax);
     }
 
     /// <summary><c>await peer.WriteAsync(page.Data);</c> keeps the page alive for as long as the peer likes.</summary>
@@ -81,8 +81,9 @@ internal sealed class MinorStores(
     private static bool IsGivenAway(Edge capture)
     {
         var callOnValue = capture.To.ResultOf is var (call, _) && call.Arguments[0] == capture.From ? call : null;
-        return !capture.From.Shape.IsLazy
-            && callOnValue?.Arguments.Skip(1).Any(argument => argument?.Shape.IsOutput == true) != false;
+        var hasDestination =
+            callOnValue is null || callOnValue.Arguments.Skip(1).Any(argument => argument?.Shape.IsOutput == true);
+        return hasDestination && !capture.From.Shape.IsLazy;
     }
 
     /// <summary>In <c>await turn; _queue.AddCounted(copy);</c>, the field gets no finding, and its count does not cover the wait.</summary>

@@ -12,6 +12,7 @@ internal sealed class PassedFields
 {
     private readonly Dictionary<AccessSlot, Passage> _passages = [];
     private readonly Dictionary<AccessSlot, FieldCount> _counts = [];
+    private readonly HashSet<AccessSlot> _withUncountedStore = [];
 
     /// <summary>Notes a store that the flow goes on through. Returns whether that changes what is known of its field.</summary>
     public bool Add(Chain store, StoreVerdict verdict)
@@ -24,7 +25,8 @@ internal sealed class PassedFields
         var hasBetterCount = verdict.Count > CountOf(field);
         if (hasBetterCount)
             _counts[field] = verdict.Count;
-        return isBetter || hasBetterCount;
+        var isFirstUncounted = onward == Provenance.Uncounted && _withUncountedStore.Add(field);
+        return isBetter || hasBetterCount || isFirstUncounted;
     }
 
     /// <summary>Whether the chain starts at a source, or at a field that is known to get payload.</summary>
@@ -33,6 +35,9 @@ internal sealed class PassedFields
 
     /// <summary>False until a store into the field has been judged.</summary>
     public bool IsUncounted(AccessSlot field) => _passages.ContainsKey(field) && CountOf(field) == FieldCount.None;
+
+    /// <summary>Whether some of the field's bytes have no count, whatever its other stores have.</summary>
+    public bool HasUncountedStore(AccessSlot field) => _withUncountedStore.Contains(field);
 
     public Provenance ProvenanceOf(Chain chain) =>
         chain.Start switch

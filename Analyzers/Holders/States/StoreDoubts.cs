@@ -166,7 +166,7 @@ internal sealed class StoreDoubts(
         var waits = chain.Frames.Any(frame =>
             ended.Exists(count => count.Function == frame.Function)
             && frame
-                .Function.AnyOf(WaitsBeside(frame), test => test.Syntax == frame.Syntax ? true : null)
+                .Function.AnyOfPlaces(WaitsBeside(frame), test => test.Syntax == frame.Syntax ? true : null)
                 .AlwaysFollows(frame.Syntax)
         );
         if (chain.Arrival.Field is not { } field)
@@ -192,7 +192,7 @@ internal sealed class StoreDoubts(
     /// <summary>The <c>await</c> of the store itself, or of a race, does not wait for the holder.</summary>
     private static IEnumerable<SyntaxNode> WaitsBeside(Link store) =>
         from wait in store.Function.SinksOf(SinkKind.Await)
-        where !wait.Sink!.AwaitedCalls().Exists(call => call.Syntax == store.Syntax)
+        where !wait.Sink!.AwaitedCalls.Exists(call => call.Syntax == store.Syntax)
         select wait.Sink!.Syntax;
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>

@@ -16,7 +16,7 @@ internal sealed class ModelTable
             + "text binary empty window output accumulates collects lists closed buffers builds appends fills allocates inserts removes searches keeps "
             + "forwards opens formats extracts consumes starts completed defers replies retrieves clones races advances "
             + "omits filters weak empties replaces selects auxiliary serializes splits roots schedules "
-            + "channel concurrent bounds processes links decodes addresses sizes drops"
+            + "channel concurrent bounds processes links decodes addresses sizes drops vacant occupied amount"
     );
 
     private static readonly Lazy<ModelTable> s_shipped = new(() => new(ReadResources()));

@@ -59,14 +59,14 @@ internal sealed record Finding(
 
     /// <summary>
     /// Equal for the same finding in two frameworks or projects, whose messages may differ. One place can make several copies
-    /// undecided, and the first step tells them apart.
+    /// undecided, and the first step tells them apart. A field is one holder, whichever chain is shown.
     /// </summary>
     public (string Rule, SourceRange? Place, object? Subject) Identity =>
         (
             Rule.Id,
             Place,
             Member is null ? Message
-            : IsUndecided && Steps is [var first, ..] ? first.Place
+            : IsUndecided && Holder is null && Steps is [var first, ..] ? first.Place
             : null
         );
 

@@ -64,12 +64,8 @@ internal sealed class CountClaims(CountTable counts, StoreIndex stores, Removals
     /// <summary>Whether an <c>await</c> has a copy of the copy that is counted, or a second copy of the borrow that is counted.</summary>
     public bool HasFurtherCopy(Count count, Chain wait)
     {
-        if (
-            !wait.Payload.IsCopy
-            || wait.SameBytes.Contains(count.Bytes)
-            || count.IsScaled
-            || IsCountedTwice(count, wait)
-        )
+        var isOtherThanMeasured = wait.Payload.IsCopy && !wait.SameBytes.Contains(count.Bytes);
+        if (!isOtherThanMeasured || count.IsScaled || IsCountedTwice(count, wait))
             return false;
 
         var measuresCopy = wait.Links.Any(link => link.Step.Identity == count.Bytes && link.Step.Payload.IsCopy);

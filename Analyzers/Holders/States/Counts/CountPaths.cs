@@ -63,12 +63,13 @@ internal sealed class CountPaths(FlowGraph graph, CountTable table, StoreIndex s
 
         var isPresent = Comparisons.Present(function.Code, value => present.Contains(ExpressionReader.SymbolOf(value)));
         var entry = chain.Links.LastOrDefault(link => SymbolFacts.Same(link.Call?.Method, function.Symbol))?.Call;
-        return function.AnyOf(places, test => entry?.FlagAt(test) ?? isPresent(test)) with
+        return function.AnyOfPlaces(places, test => entry?.FlagAt(test) ?? isPresent(test)) with
         {
-            Excuses = test => RepeatsCount(test) || AsksWhetherStored(test),
+            Excuses = test => EndsCountingLoop(test) || AsksWhetherStored(test),
         };
 
-        bool RepeatsCount(IOperation test) =>
+        // Any loop around a count goes over the parts of the bytes. Around other code, a 'while' is a real condition, as in an eviction.
+        bool EndsCountingLoop(IOperation test) =>
             test.Syntax.FirstAncestorOrSelf<StatementSyntax>() is WhileStatementSyntax loop
             && places.Exists(loop.Contains);
 

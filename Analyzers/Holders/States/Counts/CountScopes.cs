@@ -43,7 +43,7 @@ internal static class CountScopes
             .Select(end => end.Syntax)
             .ToList();
         return ends.Exists(IsUsing)
-            || start.Function.AnyOf(ends, Presumption(start.Function, start.Syntax)).AlwaysFollows(start.Syntax);
+            || start.Function.AnyOfPlaces(ends, Presumption(start.Function, start.Syntax)).AlwaysFollows(start.Syntax);
     }
 
     /// <summary>Whether a call makes one of some counts, given that the trace exists and the amount is not zero.</summary>
@@ -55,7 +55,7 @@ internal static class CountScopes
         );
         return counts.Exists(count => !count.Function.IsIn(helper))
             || helper
-                .AnyOf(counts.Select(count => count.Syntax), test => call.FlagAt(test) ?? isPresent(test))
+                .AnyOfPlaces(counts.Select(count => count.Syntax), test => call.FlagAt(test) ?? isPresent(test))
                 .AlwaysRuns();
     }
 
@@ -111,17 +111,14 @@ internal static class CountScopes
         );
         var own = later.FindAll(end =>
             !function
-                .AnyOf(later.Select(other => other.Syntax).Where(other => other != end.Syntax))
+                .AnyOfPlaces(later.Select(other => other.Syntax).Where(other => other != end.Syntax))
                 .AlwaysPrecedes(end.Syntax)
         );
         List<SyntaxNode> places = [.. disposals.Union(own.Select(end => end.Syntax))];
-        if (
-            places is []
-            || !(
-                places.Exists(IsUsing)
-                || areCertain(function.AnyOf(places, Presumption(function, start.Syntax, SuccessOf(start))))
-            )
-        )
+        var alwaysEnds =
+            places.Exists(IsUsing)
+            || areCertain(function.AnyOfPlaces(places, Presumption(function, start.Syntax, SuccessOf(start))));
+        if (!alwaysEnds)
             return start;
 
         places.ForEach(place => ends.Remove(own.Find(end => end.Syntax == place)));

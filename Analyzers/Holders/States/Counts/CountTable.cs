@@ -182,12 +182,11 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             .Awaits.ListAt(callee)
             .Where(wait => wait.IsInAwaitedTask)
             .Select(wait => wait.Node.Sink!.Syntax);
+        var (alwaysAdds, alwaysEnds) = (HasResult(call.Method) || AlwaysRun(ends: false), AlwaysRun(ends: true));
         return from inner in inside
-            let isTrusted = !inner.IsEnd && HasResult(call.Method)
-            let alike = inside.Where(other => other.IsEnd == inner.IsEnd && !other.IsConditional)
             select new Count(inner.Kind, call.Syntax, call.Caller, bytes, inner.Counter)
             {
-                IsConditional = !isTrusted && !CountScopes.AlwaysRun([.. alike], helper, call),
+                IsConditional = !(inner.IsEnd ? alwaysEnds : alwaysAdds),
                 IsScaled = inner.IsScaled,
                 IsPossible = inner.IsPossible,
                 IsDelayed =
@@ -202,6 +201,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                     ),
                 Ends = inner.Ends.Count > 0 && !MayRunOn(call.Results[0]?.Shape) ? [call.Syntax] : [],
             };
+
+        bool AlwaysRun(bool ends) =>
+            CountScopes.AlwaysRun(inside.FindAll(count => count.IsEnd == ends && !count.IsConditional), helper, call);
     }
 
     private static bool HasResult(IMethodSymbol helper)

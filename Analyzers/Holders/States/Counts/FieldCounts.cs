@@ -41,10 +41,11 @@ internal sealed class FieldCounts(CountTable counts, StoreIndex stores, Removals
         // Array.Resize(ref _buffer, size): the copy replaces the bytes that are counted.
         if (chain.Payload.IsCopy)
             return origin == field && chain.Links[0].Step.Node.Shape.IsBuffer;
-        var isNeverSubtracted = !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
+        var isCountedForGood =
+            !passed.HasUncountedStore(origin) && !IsSubtracted(origin) && !IsEmptiedAtSubtraction(origin);
         // An index loses the bytes together with their field. Two lists may also pass them back and forth.
         var staysCounted = (IsEmptiedWith(field, origin) || stores.Moves(field, origin)) && !MayEnd(chain);
-        return origin == field || IsSubtracted(field) || isNeverSubtracted || staysCounted;
+        return origin == field || IsSubtracted(field) || isCountedForGood || staysCounted;
     }
 
     public bool MayEnd(Chain chain) =>

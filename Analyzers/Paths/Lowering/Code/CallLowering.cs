@@ -40,13 +40,7 @@ internal sealed class CallLowering(BodyBuilder code)
     )
     {
         var contract = code.Context.Contracts.For(method);
-        var isRead =
-            method is null
-            || !(
-                method.IsDisposal()
-                || method.IsNested()
-                || (method.IsLibrary() && method.ContainingType.Name is "Object" or "GC" or "Nullable")
-            );
+        var isRead = method is null || !IgnoresContent(method);
         var operands = new int[arguments.Length + (instance is null ? 0 : 1)];
         if (instance is not null)
             operands[0] =
@@ -57,10 +51,7 @@ internal sealed class CallLowering(BodyBuilder code)
         {
             var parameter = argument.Parameter!;
             ref var operand = ref operands[operands.Length - arguments.Length + parameter.Ordinal];
-            if (
-                parameter.RefKind is RefKind.Ref or RefKind.Out
-                || (parameter.RefKind != RefKind.None && method?.ContainingType.Name is "Volatile" or "Interlocked")
-            )
+            if (NeedsCell(parameter, method))
             {
                 var place = code.Places.Of(argument.Value);
                 var cell = operand = Cell(
@@ -73,21 +64,8 @@ internal sealed class CallLowering(BodyBuilder code)
             }
 
             operand = code.Expressions.Copied(argument.Value);
-            if (
-                isRead
-                && contract.Parameter(parameter.Ordinal) is { Releases: false, Reports: null, Owns: null }
-                && !(
-                    method is not null
-                    && (
-                        IsHelper(method)
-                        || LibraryCalls.Find(
-                            code,
-                            new(method, []) { IsCreation = method.MethodKind == MethodKind.Constructor }
-                        )
-                            is not null
-                    )
-                )
-            )
+            var hasNoContract = contract.Parameter(parameter.Ordinal) is { Releases: false, Reports: null, Owns: null };
+            if (isRead && hasNoContract && !ShowsItsOwnUses(method))
                 code.Expressions.Use(
                     argument.Value,
                     operand,
@@ -100,6 +78,25 @@ internal sealed class CallLowering(BodyBuilder code)
 
         return operands;
     }
+
+    private static bool IgnoresContent(IMethodSymbol method) =>
+        method.IsDisposal()
+        || method.IsNested()
+        || (method.IsLibrary() && method.ContainingType.Name is "Object" or "GC" or "Nullable");
+
+    /// <summary>The models of atomic members take a cell for an <c>in</c> parameter too.</summary>
+    private static bool NeedsCell(IParameterSymbol parameter, IMethodSymbol? method) =>
+        parameter.RefKind is RefKind.Ref or RefKind.Out
+        || (parameter.RefKind != RefKind.None && method?.ContainingType.Name is "Volatile" or "Interlocked");
+
+    /// <summary>Its body or its model is followed.</summary>
+    private bool ShowsItsOwnUses(IMethodSymbol? method) =>
+        method is not null
+        && (
+            IsHelper(method)
+            || LibraryCalls.Find(code, new(method, []) { IsCreation = method.MethodKind == MethodKind.Constructor })
+                is not null
+        );
 
     /// <summary>Such as <c>Volatile.Read</c>. A store after it would look like a counter that is restored, which excuses any mismatch.</summary>
     private bool OnlyReads(IMethodSymbol? method) =>

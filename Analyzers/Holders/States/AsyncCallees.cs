@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Looks into the calls that an <c>await</c> or a task stands for.</summary>
-internal sealed class AwaitedCalls(Solver solver, FlowGraph graph)
+internal sealed class AsyncCallees(Solver solver, FlowGraph graph)
 {
     /// <summary>How many asynchronous calls may lie between an <c>await</c> and the cache.</summary>
     private const int MaxDepth = 4;
@@ -19,7 +19,7 @@ internal sealed class AwaitedCalls(Solver solver, FlowGraph graph)
         if (!WaitsForCache(wait.Arrival.Step))
             return false;
 
-        var awaited = wait.Arrival.Step.Node.Sink!.AwaitedCalls();
+        var awaited = wait.Arrival.Step.Node.Sink!.AwaitedCalls;
         var callees = Graphs.Closure(CalleesOf(wait.Arrival.Step.Identity, awaited.Contains), callee =>
             CalleesOf(new(callee, null), _ => true)
         );
@@ -27,7 +27,7 @@ internal sealed class AwaitedCalls(Solver solver, FlowGraph graph)
 
         // 'ConfigureAwait' and 'WhenAll' only pass other tasks on.
         bool WaitsForCache(Step step) =>
-            step.Node.Sink!.AwaitedCalls().FindAll(call => !call.TaskArguments.Any()) is [_, ..] work
+            step.Node.Sink!.AwaitedCalls.FindAll(call => !call.TaskArguments.Any()) is [_, ..] work
             && work.TrueForAll(call => UsesCache(call, source, MaxDepth));
 
         IEnumerable<Scope> CalleesOf(Identity bytes, Func<FlowCall, bool> isWanted) =>
