@@ -17,7 +17,7 @@ internal sealed class HolderList(PassedFields passed, HolderGrowth growth)
                 .OrderByDescending(store => store.Verdict.State)
                 .ThenBy(store => passed.ProvenanceOf(store.Chain))
                 .ThenBy(store => store.Chain.Links.Count)
-                .ThenBy(store => store.Chain.Store.Syntax.SpanStart)
+                .ThenBy(store => store.Chain.Store.Syntax, SourceOrder.Comparer)
                 .GroupBy(store => KeyOf(store.Chain), (_, same) => HolderOf([.. same]))
                 .OrderBy(holder => holder.Location.SourceTree!.FilePath, StringComparer.Ordinal)
                 .ThenBy(holder => holder.Location.SourceSpan.Start),

@@ -168,7 +168,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             });
         var inCallees = solver.Calls.ListAt(bytes).SelectMany(use => AtCall(use.Call, use.Callee, bytes));
         var distinct = direct.Concat(inCallees).GroupBy(count => count with { Ends = [] }, (_, same) => same.First());
-        return _counts[bytes] = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax.SpanStart)]);
+        return _counts[bytes] = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax, SourceOrder.Comparer)]);
     }
 
     /// <summary>The counts that a helper makes for its argument, as its caller sees them.</summary>
