@@ -1,18 +1,19 @@
 using System.Runtime.CompilerServices;
+using MemTrace.Analyzers.Holders.Reuse;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules;
 
 /// <summary>
 /// An editor clones the compilation for each request. This keeps the analysis of a project's latest snapshot, so that the requests
-/// for its other documents find it. Thread-safe.
+/// for its other documents find it, and the next snapshot can reuse its holders. Thread-safe.
 /// </summary>
 /// <param name="capacity">The number of projects whose analysis is kept.</param>
 internal sealed class SnapshotAnalyses(int capacity)
 {
     /// <summary>
-    /// The key is a project's first file. Clones share it, and so do most later snapshots, which then replace the analysis. Nothing
-    /// else keeps a slot alive, so a compiler server keeps nothing after a build.
+    /// The keys are a project's first and last file. Clones share both. An edit leaves at least one, and its snapshot then replaces the
+    /// analysis. Nothing else keeps a slot alive, so a compiler server keeps nothing after a build.
     /// </summary>
     private readonly ConditionalWeakTable<SyntaxTree, StrongBox<SharedAnalysis?>> _slots = new();
 
@@ -26,23 +27,29 @@ internal sealed class SnapshotAnalyses(int capacity)
             return analysis;
         lock (_filled)
         {
-            var slot = _slots.GetOrCreateValue(first);
+            var slot = SlotOf(first, analysis.Compilation.SyntaxTrees.Last());
             MarkAsUsed(slot);
-            return slot.Value is { } kept && AreOfOneSnapshot(kept, analysis) ? kept : slot.Value = analysis;
+            if (slot.Value is { } kept && AreOfOneSnapshot(kept, analysis))
+                return kept;
+            if (slot.Value is { } earlier && earlier.Compilation.AssemblyName == analysis.Compilation.AssemblyName)
+                analysis.Reuse = earlier.Reuse;
+            return slot.Value = analysis;
         }
     }
 
     private static bool AreOfOneSnapshot(SharedAnalysis left, SharedAnalysis right) =>
-        left.Compilation.AssemblyName == right.Compilation.AssemblyName
+        Snapshot.HaveSameOptions(left.Compilation, right.Compilation)
         && left.Compilation.SyntaxTrees.SequenceEqual(right.Compilation.SyntaxTrees)
         && left.Compilation.References.SequenceEqual(right.Compilation.References)
-        && ProjectOptions(left.Compilation).Equals(ProjectOptions(right.Compilation))
         && left.Options.AdditionalFiles.SequenceEqual(right.Options.AdditionalFiles)
         && left.Options.AnalyzerConfigOptionsProvider == right.Options.AnalyzerConfigOptionsProvider;
 
-    /// <summary>Without the one option that each request chooses for itself.</summary>
-    private static CompilationOptions ProjectOptions(Compilation compilation) =>
-        compilation.Options.WithReportSuppressedDiagnostics(false);
+    private StrongBox<SharedAnalysis?> SlotOf(SyntaxTree first, SyntaxTree last)
+    {
+        var slot = _slots.GetValue(first, _ => _slots.GetOrCreateValue(last));
+        _slots.GetValue(last, _ => slot);
+        return slot;
+    }
 
     private void MarkAsUsed(StrongBox<SharedAnalysis?> slot)
     {

@@ -10,15 +10,25 @@ internal sealed class NameIndex(ISymbol type)
 
     private readonly Dictionary<string, HashSet<SyntaxNode>> _reaching = [];
 
+    private readonly HashSet<string> _searched = [];
+
+    /// <summary>The names on which the answers so far depend.</summary>
+    public IEnumerable<string> Searched => _searched;
+
+    public bool Covers(SyntaxNode code) =>
+        type.DeclaringSyntaxReferences.Any(part => part.SyntaxTree == code.SyntaxTree && part.Span.Contains(code.Span));
+
     public IEnumerable<MemberDeclarationSyntax> Mentioning(string name) =>
         _users.TryGetValue(name, out var known)
             ? known
             : _users[name] = [
-                .. InParts(file => Mentions.In(file, name)).Where(member => member is not TypeDeclarationSyntax),
+                .. InParts(name, file => Mentions.In(file, name)).Where(member => member is not TypeDeclarationSyntax),
             ];
 
     public IEnumerable<IdentifierNameSyntax> UsesOf(string name) =>
-        InParts(file => Mentions.TokensOf(file, name).Select(token => token.Parent).OfType<IdentifierNameSyntax>());
+        InParts(name, file =>
+            Mentions.TokensOf(file, name).Select(token => token.Parent).OfType<IdentifierNameSyntax>()
+        );
 
     /// <summary>Whether a member mentions the name, or mentions another member that does.</summary>
     public bool Reaches(SyntaxNode declaration, string name)
@@ -40,9 +50,12 @@ internal sealed class NameIndex(ISymbol type)
             || members.Contains(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? declaration);
     }
 
-    private IEnumerable<T> InParts<T>(Func<SyntaxTree, IEnumerable<T>> find)
-        where T : SyntaxNode =>
-        type.DeclaringSyntaxReferences.SelectMany(part =>
+    private IEnumerable<T> InParts<T>(string name, Func<SyntaxTree, IEnumerable<T>> find)
+        where T : SyntaxNode
+    {
+        _searched.Add(name);
+        return type.DeclaringSyntaxReferences.SelectMany(part =>
             find(part.SyntaxTree).Where(node => part.Span.Contains(node.Span))
         );
+    }
 }

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Reuse;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -16,11 +17,7 @@ internal sealed class FlowGraph
     private readonly Dictionary<IMethodSymbol, IMethodSymbol[]> _names = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<AccessSlot, List<Edge>> _fieldEdges = [];
     private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
-    private readonly HashSet<ISymbol> _searched = new(SymbolEqualityComparer.Default);
-    private readonly HashSet<ISymbol> _searchedForWrites = new(SymbolEqualityComparer.Default);
-    private readonly HashSet<SyntaxNode> _built = [];
     private readonly Func<Compilation, SyntaxTree, SemanticModel> _bind;
-    private readonly UserSearch _users;
 
     public FlowGraph(
         LinkedProjects projects,
@@ -31,7 +28,8 @@ internal sealed class FlowGraph
         (Projects, _bind, Cancellation) = (projects, bind, cancellation);
         Shapes = new(projects.Projects);
         Dispatch = new(this);
-        _users = new(this);
+        Users = new(this);
+        Footprint = new(projects);
     }
 
     public LinkedProjects Projects { get; }
@@ -39,6 +37,10 @@ internal sealed class FlowGraph
     public ShapeTable Shapes { get; }
 
     public Dispatch Dispatch { get; }
+
+    public UserSearch Users { get; }
+
+    public HolderFootprint Footprint { get; }
 
     public CancellationToken Cancellation { get; }
 
@@ -70,7 +72,7 @@ internal sealed class FlowGraph
         if (!method.IsNested() && declarations.FirstOrDefault() is { } declaration)
         {
             var syntax = declaration.GetSyntax(Cancellation);
-            _built.Add(syntax);
+            Footprint.AddBuilt(syntax);
             new MemberBuilder(new(this, function, syntax)).Build();
         }
 
@@ -78,7 +80,7 @@ internal sealed class FlowGraph
     }
 
     /// <summary>Whether a member is a method that has its graph already.</summary>
-    public bool IsBuilt(SyntaxNode? member) => member is BaseMethodDeclarationSyntax && _built.Contains(member);
+    public bool IsBuilt(SyntaxNode? member) => member is BaseMethodDeclarationSyntax && Footprint.IsBuilt(member);
 
     public FlowFunction Declare(IMethodSymbol method) =>
         _functions[method.Definition()] = new(method.Definition(), Shapes.ProjectOf(method)!);
@@ -183,10 +185,8 @@ internal sealed class FlowGraph
 
     private void BuildUsers(ISymbol member, bool onlyWrites = false)
     {
-        var isNew =
-            !_searched.Contains(member.OriginalDefinition)
-            && (onlyWrites ? _searchedForWrites : _searched).Add(member.OriginalDefinition);
-        foreach (var user in isNew ? _users.Of(member.OriginalDefinition, onlyWrites) : [])
+        var isNew = Footprint.AddSearch(member.OriginalDefinition, onlyWrites);
+        foreach (var user in isNew ? Users.Of(member.OriginalDefinition, onlyWrites) : [])
             FunctionOf(user);
     }
 }

@@ -27,12 +27,23 @@ internal sealed class UserSearch(FlowGraph graph)
             from tree in FilesThatSee(member, project)
             from word in WordsFor(member)
             from token in Mentions.TokensOf(tree, word)
-            where !onlyWrites || MayWrite(token.Parent!)
-            where !graph.IsBuilt(Mentions.MemberAround(token)) && MayUse(token.Parent!, member, project)
+            where MayBeNewUse(token, member, onlyWrites, project)
             from user in MethodsAround(token.Parent!, graph.ModelOf(project, tree))
             select user;
         return written.Concat(GeneratedUsers(member).OfType<IMethodSymbol>().Where(graph.Shapes.HasSource));
     }
+
+    /// <summary>Whether that search finds the method around one of the member's <see cref="WordsFor">words</see>.</summary>
+    public bool Finds(SyntaxToken word, ISymbol member, bool onlyWrites, SourceProject project) =>
+        MayBeNewUse(word, member, onlyWrites, project) && FilesThatSee(member, project).Contains(word.SyntaxTree);
+
+    public static IEnumerable<string> WordsFor(ISymbol member) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Constructor } => [member.ContainingType.Name, "new", "base", "this"],
+            { Name: "GetEnumerator" or "GetAsyncEnumerator" } => [member.Name, "foreach"],
+            _ => [MemberNames.KeyOf(member) ?? member.Name],
+        };
 
     private static IEnumerable<SyntaxTree> FilesThatSee(ISymbol member, SourceProject project)
     {
@@ -47,14 +58,6 @@ internal sealed class UserSearch(FlowGraph graph)
             : [];
     }
 
-    private static IEnumerable<string> WordsFor(ISymbol member) =>
-        member switch
-        {
-            IMethodSymbol { MethodKind: MethodKind.Constructor } => [member.ContainingType.Name, "new", "base", "this"],
-            { Name: "GetEnumerator" or "GetAsyncEnumerator" } => [member.Name, "foreach"],
-            _ => [MemberNames.KeyOf(member) ?? member.Name],
-        };
-
     private static IEnumerable<ISymbol?> GeneratedUsers(ISymbol member) =>
         member switch
         {
@@ -66,6 +69,11 @@ internal sealed class UserSearch(FlowGraph graph)
     /// <summary>Anything but a name is the declaration, with its initializer.</summary>
     private static bool MayWrite(SyntaxNode mention) =>
         mention is not SimpleNameSyntax name || Assignments.MayBeWritten(name);
+
+    private bool MayBeNewUse(SyntaxToken word, ISymbol member, bool onlyWrites, SourceProject project) =>
+        (!onlyWrites || MayWrite(word.Parent!))
+        && !graph.IsBuilt(Mentions.MemberAround(word))
+        && MayUse(word.Parent!, member, project);
 
     private bool MayUse(SyntaxNode mention, ISymbol member, SourceProject project)
     {
@@ -97,7 +105,7 @@ internal sealed class UserSearch(FlowGraph graph)
         };
     }
 
-    private static bool MayConstruct(SyntaxNode mention, IMethodSymbol constructor)
+    private bool MayConstruct(SyntaxNode mention, IMethodSymbol constructor)
     {
         var arguments = mention switch
         {
@@ -107,7 +115,7 @@ internal sealed class UserSearch(FlowGraph graph)
         };
         return arguments is not null
             ? Accepts(constructor, arguments)
-                && Mentions.TokensOf(mention.SyntaxTree, constructor.ContainingType.Name).Length > 0
+                && graph.Footprint.IsInFile(mention.SyntaxTree, constructor.ContainingType.Name)
             : mention is SimpleNameSyntax
                 && mention.Ancestors().First(outer => outer is not NameSyntax)
                     is ObjectCreationExpressionSyntax

@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// </remarks>
 internal static class ReferenceFollowing
 {
-    /// <summary>The characters of referenced source that an editor follows by default. Each edit analyzes their holders again.</summary>
+    /// <summary>The characters of referenced source that an editor follows by default. An edit can run their holder analysis again.</summary>
     public const int EditorLimit = 1_000_000;
 
     public static bool IsOn(Compilation project, AnalyzerOptions options) =>

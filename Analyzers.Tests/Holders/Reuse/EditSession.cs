@@ -1,0 +1,71 @@
+using System.Collections;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+using static MemTrace.Analyzers.Tests.Holders.HolderRun;
+
+namespace MemTrace.Analyzers.Tests.Holders.Reuse;
+
+/// <summary>Analyzes the snapshots of one project as an editor does. No other test can evict its analysis.</summary>
+internal sealed class EditSession
+{
+    private readonly SnapshotAnalyses _snapshots = new(capacity: 1);
+
+    public SharedAnalysis Request(Compilation snapshot, AnalyzerOptions? options = null) =>
+        _snapshots.GetOrAdd(SharedAnalysis.Of(snapshot.Clone(), options ?? new([])));
+
+    /// <summary>Whether a snapshot needs no holder analysis. Fails the test if its result then differs from a fresh one.</summary>
+    public bool Reuses(Compilation snapshot, AnalyzerOptions? options = null)
+    {
+        var analysis = Request(snapshot, options);
+        var runs = analysis.Reuse.RunCount;
+        var found = analysis.Holders(Token);
+        var isReused = analysis.Reuse.RunCount == runs;
+        var findings = FindingsOf(analysis);
+        if (isReused)
+        {
+            Assert.Equal(FindingsOf(SharedAnalysis.Of(snapshot.Clone(), analysis.Options)), findings);
+            Assert.Equal(PartsOf(HolderAnalysis.Run(found.NewGraph(Token))), PartsOf(found.Holders));
+        }
+
+        return analysis.Reuse.RunCount == runs;
+    }
+
+    /// <summary>The id, message, locations and properties of each finding that depends on the holders.</summary>
+    public static List<string> FindingsOf(SharedAnalysis analysis)
+    {
+        var holders = analysis.Holders(Token);
+        var borrows =
+            from file in analysis.Compilation.SyntaxTrees
+            from finding in analysis.Findings(analysis.Compilation.GetSemanticModel(file), FlowOptions.Default, Token)
+            where finding.Kind == FindingKind.BorrowKept
+            let shown = holders.Complete(finding)
+            where shown is not null
+            select FindingDiagnostic.Create(Descriptors.MT1007BorrowKept, shown);
+        var atCalls = analysis.ReferencedHolders(Token).Select(holder => holder.AtCall);
+        return
+        [
+            .. from finding in holders.In(_ => true, Token).Concat(atCalls).Concat(borrows)
+            let places = finding.AdditionalLocations.Prepend(finding.Location).Select(place => place.GetLineSpan())
+            select $"{finding} {string.Join(' ', places)} {string.Concat(finding.Properties.OrderBy(pair => pair.Key))}",
+        ];
+    }
+
+    /// <summary>Reflection also finds a new property that nothing moves. Nodes and symbols are equal only within one snapshot.</summary>
+    private static IEnumerable<object?> PartsOf(object? value) =>
+        value switch
+        {
+            ISymbol symbol => [symbol.OriginalDefinition],
+            ISet<SyntaxNode> nodes => nodes.Order(SourceOrder.Comparer).ThenBy(node => node.Span.End),
+            IEnumerable items and not string => items.Cast<object>().SelectMany(PartsOf),
+            not (null or Enum) when value.GetType().Assembly == typeof(Holder).Assembly => value
+                .GetType()
+                .GetProperties()
+                .SelectMany(property => PartsOf(property.GetValue(value))),
+            _ => [value],
+        };
+}

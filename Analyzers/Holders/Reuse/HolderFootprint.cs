@@ -1,0 +1,117 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Analyzers.Holders.Reuse;
+
+/// <summary>Records all that a run reads of member bodies, and tells whether an edit changes any of it.</summary>
+/// <remarks>
+/// The analysis must record each look into a body here. The tables also keep the run from repeating work, so they cost a build
+/// little. It refers to no part of the graph. After the run it does not change, and any thread may ask it.
+/// </remarks>
+internal sealed class HolderFootprint(LinkedProjects linked)
+{
+    private readonly HashSet<SyntaxNode> _built = [];
+
+    /// <summary>The members whose users were searched, and whether that was only for writes.</summary>
+    private readonly Dictionary<ISymbol, bool> _searches = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, NameIndex> _indexes = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<(SyntaxTree File, string Name), bool> _isInFile = [];
+
+    public void AddBuilt(SyntaxNode declaration) => _built.Add(declaration);
+
+    public bool IsBuilt(SyntaxNode declaration) => _built.Contains(declaration);
+
+    /// <summary>Returns false if an earlier search has found those users.</summary>
+    public bool AddSearch(ISymbol member, bool onlyWrites)
+    {
+        var isNew = !_searches.TryGetValue(member, out var wasOnlyWrites) || (wasOnlyWrites && !onlyWrites);
+        if (isNew)
+            _searches[member] = onlyWrites;
+        return isNew;
+    }
+
+    /// <summary>Whether a member mentions a field of its type, itself or through other members.</summary>
+    public bool Reaches(SyntaxNode declaration, ISymbol field) =>
+        NamesIn(field.ContainingType).Reaches(declaration, field.Name);
+
+    public bool IsUsedIn(INamedTypeSymbol type, string name) => NamesIn(type).UsesOf(name).Any();
+
+    public bool IsInFile(SyntaxTree file, string name) =>
+        _isInFile.GetOrCompute((file, name), _ => Mentions.TokensOf(file, name).Length > 0);
+
+    /// <param name="edit">An edit since the run.</param>
+    /// <param name="later">An empty graph of the edited projects.</param>
+    /// <param name="symbols">Leads to the symbols of those.</param>
+    public bool IsTouchedBy(FileEdit edit, FlowGraph later, SymbolMap symbols) =>
+        edit.Bodies.Count > 0
+        && linked.OwnerOf(edit.Before) is { } owner
+        && (
+            edit.Bodies.Exists(body =>
+                IsBuilt(body.Before)
+                || IsBuilt(body.Before.Parent!)
+                || ChangesNamesOfType(body.Before, body.After)
+                || MayChangeDeclarations(body.Before, owner, symbols)
+            )
+            || ChangesNamesOfFile(edit, later)
+            || IsFoundBySearch(edit, later, symbols)
+        );
+
+    private static IEnumerable<SyntaxToken> TokensIn(SyntaxNode body, string name) =>
+        Mentions.TokensOf(body.SyntaxTree, name).Where(token => body.Span.Contains(token.Span));
+
+    private static IEnumerable<int> KindsOfMentions(SyntaxNode body, string name) =>
+        TokensIn(body, name).Select(token => token.Parent!.RawKind);
+
+    private NameIndex NamesIn(INamedTypeSymbol type) =>
+        _indexes.GetOrCompute(type.OriginalDefinition, static key => new(key));
+
+    /// <summary>An index sees only whether a member has a name, and in which kind of node.</summary>
+    private bool ChangesNamesOfType(SyntaxNode before, SyntaxNode after) =>
+        _indexes
+            .Values.Where(index => index.Covers(before))
+            .SelectMany(index => index.Searched)
+            .Any(name => !KindsOfMentions(before, name).SequenceEqual(KindsOfMentions(after, name)));
+
+    private bool ChangesNamesOfFile(FileEdit edit, FlowGraph later) =>
+        _isInFile.Any(known =>
+            known.Key.File == edit.Before && known.Value != later.Footprint.IsInFile(edit.After, known.Key.Name)
+        );
+
+    /// <summary>
+    /// A body completes the contract of an annotated member: see <see cref="RefParameters"/> and <see cref="BackingFields"/>. It also
+    /// gives its type a field, if it captures a parameter of the primary constructor or uses the keyword <c>field</c>.
+    /// </summary>
+    private bool MayChangeDeclarations(SyntaxNode body, Compilation owner, SymbolMap symbols)
+    {
+        var member = owner
+            .GetSemanticModel(body.SyntaxTree)
+            .GetDeclaredSymbol(body.FirstAncestorOrSelf<MemberDeclarationSyntax>()!);
+        return member is null
+            || linked.Projects.Any(project => project.ContractOf(member) != MemberContract.None)
+            || symbols.Find(member.ContainingType) is not ITypeSymbol edited
+            || !MemberNamesOf(member.ContainingType).SequenceEqual(MemberNamesOf(edited));
+
+        static IEnumerable<string> MemberNamesOf(ITypeSymbol type) => type.GetMembers().Select(one => one.Name);
+    }
+
+    /// <summary>Repeats each search in the new bodies. An old body that a search has found was built.</summary>
+    private bool IsFoundBySearch(FileEdit edit, FlowGraph later, SymbolMap symbols)
+    {
+        var project = later.Projects.Projects.Last(one => one.Compilation.ContainsSyntaxTree(edit.After));
+        var uses =
+            from search in _searches
+            from word in UserSearch.WordsFor(search.Key)
+            from body in edit.Bodies
+            from token in TokensIn(body.After, word)
+            where
+                symbols.Find(search.Key) is not { } member
+                || later.Users.Finds(token, member, onlyWrites: search.Value, project)
+            select token;
+        return uses.Any();
+    }
+}
