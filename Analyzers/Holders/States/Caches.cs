@@ -178,7 +178,7 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<Source> sources, IRe
             .Any(link =>
                 !link.IsStatic
                 && SymbolFacts.Same(AccessSlot.TypeOf(link), field.Type)
-                && new NameIndex(field.Field!.ContainingType).UsesOf(link.Name).Any()
+                && graph.Footprint.IsUsedIn(field.Field!.ContainingType, link.Name)
             );
 
     private static bool WasReadFrom(AccessSlot field, Step last) =>
