@@ -47,7 +47,7 @@ internal sealed class HolderFootprint(LinkedProjects linked)
     /// <param name="edit">An edit since the run.</param>
     /// <param name="later">An empty graph of the edited projects.</param>
     /// <param name="symbols">Leads to the symbols of those.</param>
-    public bool IsTouchedBy(FileEdit edit, FlowGraph later, SymbolMap symbols) =>
+    public bool IsTouchedBy(BodyEdits edit, FlowGraph later, SymbolMap symbols) =>
         edit.Bodies.Count > 0
         && linked.OwnerOf(edit.Before) is { } owner
         && (
@@ -77,7 +77,7 @@ internal sealed class HolderFootprint(LinkedProjects linked)
             .SelectMany(index => index.Searched)
             .Any(name => !KindsOfMentions(before, name).SequenceEqual(KindsOfMentions(after, name)));
 
-    private bool ChangesNamesOfFile(FileEdit edit, FlowGraph later) =>
+    private bool ChangesNamesOfFile(BodyEdits edit, FlowGraph later) =>
         _isInFile.Any(known =>
             known.Key.File == edit.Before && known.Value != later.Footprint.IsInFile(edit.After, known.Key.Name)
         );
@@ -100,7 +100,7 @@ internal sealed class HolderFootprint(LinkedProjects linked)
     }
 
     /// <summary>Repeats each search in the new bodies. An old body that a search has found was built.</summary>
-    private bool IsFoundBySearch(FileEdit edit, FlowGraph later, SymbolMap symbols)
+    private bool IsFoundBySearch(BodyEdits edit, FlowGraph later, SymbolMap symbols)
     {
         var project = later.Projects.Projects.Last(one => one.Compilation.ContainsSyntaxTree(edit.After));
         var uses =

@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Reuse;
 
 /// <summary>Gives holders the syntax and symbols of a later snapshot, so that no rule or fix can tell them from new ones.</summary>
-internal sealed class HolderMove(Dictionary<SyntaxTree, FileEdit> edits, SymbolMap symbols)
+internal sealed class HolderMove(Dictionary<SyntaxTree, BodyEdits> edits, SymbolMap symbols)
 {
     private readonly Dictionary<SyntaxNode, SyntaxNode> _nodes = [];
     private bool _hasLostPart;
@@ -64,7 +64,7 @@ internal sealed class HolderMove(Dictionary<SyntaxTree, FileEdit> edits, SymbolM
         return code.Span == span && edit.Find(code)?.GetLocation() is { } moved ? moved : Lose(location);
     }
 
-    private FileEdit? EditOf(SyntaxTree? file) =>
+    private BodyEdits? EditOf(SyntaxTree? file) =>
         file is not null && edits.TryGetValue(file, out var edit) ? edit : null;
 
     private T Lose<T>(T part)

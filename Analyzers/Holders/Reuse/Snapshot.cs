@@ -19,15 +19,15 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
         && one.Options.WithReportSuppressedDiagnostics(false)
             .Equals(other.Options.WithReportSuppressedDiagnostics(false));
 
-    /// <summary>The edit of each file that a later snapshot has replaced. Null if more has changed than a <see cref="FileEdit"/> allows.</summary>
-    public Dictionary<SyntaxTree, FileEdit>? EditsTo(Snapshot later, CancellationToken cancellation)
+    /// <summary>The edit of each file that a later snapshot has replaced. Null if more has changed than <see cref="BodyEdits"/> allows.</summary>
+    public Dictionary<SyntaxTree, BodyEdits>? EditsTo(Snapshot later, CancellationToken cancellation)
     {
         if (!HasSettingsOf(later) || !DifferOnlyInLinkedFiles(Compilation, later.Compilation, compared: []))
             return null;
-        Dictionary<SyntaxTree, FileEdit> edits = [];
+        Dictionary<SyntaxTree, BodyEdits> edits = [];
         foreach (var (before, after) in Changes(Files, later.Files))
         {
-            if (FileEdit.Of(before, after, cancellation) is not { } edit)
+            if (BodyEdits.Of(before, after, cancellation) is not { } edit)
                 return null;
             edits[before] = edit;
         }

@@ -5,9 +5,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Holders.Reuse;
 
 /// <summary>Two versions of a file that differ only in the bodies of members, and in trivia such as comments and pragmas.</summary>
-internal sealed class FileEdit
+internal sealed class BodyEdits
 {
-    private FileEdit(SyntaxTree before, SyntaxTree after) => (Before, After) = (before, after);
+    private BodyEdits(SyntaxTree before, SyntaxTree after) => (Before, After) = (before, after);
 
     public SyntaxTree Before { get; }
 
@@ -17,10 +17,10 @@ internal sealed class FileEdit
     public List<(SyntaxNode Before, SyntaxNode After)> Bodies { get; } = [];
 
     /// <summary>Null if anything else has changed.</summary>
-    public static FileEdit? Of(SyntaxTree before, SyntaxTree after, CancellationToken cancellation)
+    public static BodyEdits? Of(SyntaxTree before, SyntaxTree after, CancellationToken cancellation)
     {
         var (edit, oldRoot, newRoot) = (
-            new FileEdit(before, after),
+            new BodyEdits(before, after),
             before.GetRoot(cancellation),
             after.GetRoot(cancellation)
         );
