@@ -510,3 +510,49 @@ namespace Cost_CostEqualsLength.Correct
         }
     }
 }
+
+namespace BufferOfConstantLength_IsMeasuredAtTheRemoval.Correct
+{
+    record Note(byte[] Body, int[] Tag);
+
+    class Notes(MemoryTrace trace)
+    {
+        readonly Queue<Note> _notes = new();
+
+        public void Add(byte[] body)
+        {
+            var note = new Note(body, new int[3]);
+            trace.Add(note.Body.Length + note.Tag.Length * sizeof(int));
+            _notes.Enqueue(note);
+        }
+
+        public void Drop()
+        {
+            var note = _notes.Dequeue();
+            trace.Subtract(note.Body.Length + note.Tag.Length * sizeof(int));
+        }
+    }
+}
+
+namespace BufferOfConstantLength_IsMeasuredAtTheRemoval.Faulty
+{
+    record Note(byte[] Body, int[] Tag);
+
+    class Notes(MemoryTrace trace)
+    {
+        readonly Queue<Note> _notes = new();
+
+        public void Add(byte[] body)
+        {
+            var note = new Note(body, new int[3]);
+            trace.Add(note.Body.Length + note.Tag.Length * sizeof(int));
+            _notes.Enqueue(note);
+        }
+
+        public void Drop()
+        {
+            var note = _notes.Dequeue(); // MT2008
+            trace.Subtract(note.Body.Length + note.Tag.Length);
+        }
+    }
+}

@@ -48,6 +48,12 @@ internal sealed class EntryReader
     /// <summary>The path knows how long a list in the entry is, so a constant in an amount may be for the items of that list.</summary>
     public bool HasListOfKnownLength => _parts.Exists(part => _state[part.Value].IsList);
 
+    /// <summary>The lengths in the entry that are constants on this path, by the text of their term.</summary>
+    public ILookup<string, double> ConstantLengths() =>
+        _parts
+            .Where(part => _state[part.Value][Field.Count] is { IsConstant: true })
+            .ToLookup(part => Member(part.Term, Field.Count).Text, part => _state[part.Value][Field.Count]!.Offset);
+
     /// <summary>An element often stores its size, or its key once more. A removal may then read either.</summary>
     public List<SizeFormula> FormulasFor(Value amount)
     {

@@ -103,7 +103,13 @@ internal static class Measures
             select change
         ).ToList();
         var fuller = ranked.Find(other => ranked[0].MayHideLength && TermsOf(other) > TermsOf(ranked[0]));
-        return (fuller ?? ranked[0]).Sizes;
+        var best = fuller ?? ranked[0];
+
+        // An insertion of 'new byte[3]' adds 3 where a removal subtracts 'item.Tag.Length'. Both are the same size.
+        var equivalent = ranked
+            .SelectMany(change => change.Sizes)
+            .Where(size => best.Sizes.Exists(own => own.Text == size.With(best.ConstantLengths).Text));
+        return [.. best.Sizes.Concat(equivalent).GroupBy(size => size.Text, (_, same) => same.First())];
 
         static int TermsOf(SampledChange change) => change.Sizes.Max(size => size.TermCount);
     }

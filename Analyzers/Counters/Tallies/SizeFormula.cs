@@ -25,6 +25,13 @@ internal sealed class SizeFormula(List<(SizeTerm Term, double Factor)> terms, do
 
     public SizeFormula Plus(SizeTerm term) => new([.. terms, (term, 1)], offset);
 
+    /// <summary>The formula with numbers in place of the terms that have these texts.</summary>
+    public SizeFormula With(ILookup<string, double> constants) =>
+        new(
+            terms.FindAll(summand => !constants.Contains(summand.Term.Text)),
+            offset + terms.Sum(summand => summand.Factor * constants[summand.Term.Text].FirstOrDefault())
+        );
+
     private string Print()
     {
         var summands = terms

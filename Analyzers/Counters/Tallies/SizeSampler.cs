@@ -161,7 +161,8 @@ internal sealed class SizeSampler : CounterWatch
             change.Site,
             isInsertion,
             isPositive ? reader.FormulasFor(size) : [],
-            PathTests.OfElement(path, reader)
+            PathTests.OfElement(path, reader),
+            reader.ConstantLengths()
         )
         {
             HasConstant = !EntryReader.WithoutSettings(path.State, size).Equals(size),
@@ -182,12 +183,14 @@ internal sealed record SizeSample(List<SampledChange> Changes, bool HasOverhead,
 /// <param name="IsInsertion">Otherwise it is a removal.</param>
 /// <param name="Sizes">The ways in which the whole amount can be computed from this element. There may be none.</param>
 /// <param name="Tests">What the path has found out about the element.</param>
+/// <param name="ConstantLengths">The lengths in the element that the sizes show only as numbers.</param>
 internal sealed record SampledChange(
     Field Collection,
     Site Site,
     bool IsInsertion,
     List<SizeFormula> Sizes,
-    PathTests Tests
+    PathTests Tests,
+    ILookup<string, double> ConstantLengths
 )
 {
     /// <summary>A part of the amount is the same for all elements.</summary>
