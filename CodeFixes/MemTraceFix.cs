@@ -87,14 +87,16 @@ public abstract class MemTraceFix : CodeFixProvider
         foreach (var proposal in ProposalsFor(document, finding, context.CancellationToken))
         {
             // Two ways may lead to the same text; one of them is enough to choose from.
-            var changes = proposal.Edits.First().Changes;
+            var best = proposal.Edits.First();
+            var changes = best.Changes;
             if (offered.Exists(other => other.SequenceEqual(changes)))
                 continue;
             offered.Add(changes);
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
             var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
-            context.RegisterCodeFix(await ActionAsync(document, finding, proposal, key, context.CancellationToken).ConfigureAwait(false), shown);
+            var title = best.NewDisposable is { } type ? $"{proposal.Title}, and add a 'Dispose' that the owner of each '{type.Name}' must call" : proposal.Title;
+            context.RegisterCodeFix(await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false), shown);
         }
     }
 

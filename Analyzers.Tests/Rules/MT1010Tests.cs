@@ -70,6 +70,75 @@ public sealed class MT1010Tests
     }
 
     [Theory]
+    [InlineData("_ = peer.WriteAsync(_items.Dequeue());")]
+    [InlineData("byte[]? next; while (_items.TryDequeue(out next)) await peer.WriteAsync(next);")]
+    [InlineData(
+        "byte[] last = []; while (true) { var next = _items.Dequeue(); await peer.WriteAsync(next); await peer.WriteAsync(last); last = next; }"
+    )]
+    [InlineData(
+        "var head = _items.Dequeue(); var body = _items.Dequeue(); await peer.WriteAsync(head); await peer.WriteAsync(body);"
+    )]
+    [InlineData(
+        "try { var next = _items.Dequeue(); return peer.WriteAsync(next).AsTask(); } catch { return Task.CompletedTask; }",
+        ""
+    )]
+    public async Task RemovedElementThatNoFinallyBlockCovers_GetsNoCount_AndTheTitleSaysWhy(
+        string send,
+        string modifier = "async"
+    )
+    {
+        FixWorkspace workspace = await QueueWithAsync($"public {modifier} Task Send(Stream peer) {{ {send} }}");
+        Diagnostic finding = (await workspace.FindingsAsync())[0];
+
+        Assert.Matches("^Cannot apply .* is still used by a task", (await workspace.ActionsAsync(finding))[0].Title);
+        Assert.False(await workspace.FormatAsync("MT1010", one => one.Location == finding.Location));
+    }
+
+    [Fact]
+    public async Task ClassThatTheProjectCreates_GetsACountThatNeedsNoDispose()
+    {
+        FixWorkspace workspace = await QueueWithAsync("public static C Open(MemoryTrace trace) => new(new(), trace);");
+        var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
+        Assert.EndsWith("add a 'Dispose' that the owner of each 'C' must call", actions[1].Title);
+
+        await workspace.FormatAllAsync();
+
+        Assert.DoesNotContain("Dispose", await workspace.TextAsync());
+        OwnCacheRun run = await OwnCacheRun.OfAsync(workspace);
+        Assert.Empty(run.Miscounts);
+        Assert.Equal(0, await run.EndAsync());
+    }
+
+    [Theory]
+    [InlineData("using var buffer = new MemoryStream(500); buffer.Write(page.Data); buffer.Close();", "", 520)]
+    [InlineData("var buffer = new List<byte>(); buffer.AddRange(page.Data);", "buffer.Clear();", 40)]
+    [InlineData("var buffer = new List<byte>(); buffer.AddRange(page.Data);", "", 20)]
+    public async Task CopyAcrossAwait_IsCountedWithTheBuilderThatStaysAlive(string build, string after, long alive)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            $$"""
+            public class C
+            {
+                public static async Task Send(MemoryTrace trace)
+                {
+                    var page = new Pages().Get("ab");
+                    {{build}}
+                    await Stream.Null.WriteAsync(buffer.ToArray());
+                    {{after}}
+                }
+            }
+            """,
+            Library,
+        ]);
+        await workspace.FormatAllAsync();
+        var trace = new MemoryTrace("test");
+
+        await (Task)(await workspace.LoadAsync()).GetType("C")!.GetMethod("Send")!.Invoke(null, [trace])!;
+
+        Assert.Equal((alive, 0), (trace.PeakBytes, trace.TotalBytes));
+    }
+
+    [Theory]
     [InlineData("", "")]
     [InlineData("(int limit = 1)", "public int Limit => limit;")]
     [InlineData("", "public C(Pages other) { _cache = other; }")]
@@ -216,4 +285,21 @@ public sealed class MT1010Tests
         );
         Assert.Empty(await workspace.FindingsAsync());
     }
+
+    private static Task<FixWorkspace> QueueWithAsync(string member) =>
+        FixWorkspace.CreateAsync([
+            $$"""
+            public class C(Pages cache, MemoryTrace trace)
+            {
+                private readonly Queue<byte[]> _items = [];
+
+                public long Held => _items.Sum(item => item.Length);
+
+                public void Add(string key) => _items.Enqueue(cache.Get(key).Data.ToArray());
+
+                {{member}}
+            }
+            """,
+            Library,
+        ]);
 }

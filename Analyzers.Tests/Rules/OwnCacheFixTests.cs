@@ -26,7 +26,7 @@ public sealed class OwnCacheFixTests
 
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
-        // A counter is unused once its only update has gone to the right one. A fix subtracts an element at its removal, before any send.
+        // A counter is unused once its only update has gone to the right one. The analysis may not know that a count covers a send.
         Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
             IsFaultOrDoubt(finding)
             && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)

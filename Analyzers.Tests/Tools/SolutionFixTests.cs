@@ -35,6 +35,24 @@ public sealed class SolutionFixTests : IDisposable
     }
 
     [Fact]
+    public async Task ClassThatBecomesDisposable_IsNamedInTheReport()
+    {
+        const string Budget = """
+            public interface IBudget : IDisposable
+            {
+                void Charge([MemTrace.ReportsMemory] long bytes);
+                void Refund([MemTrace.ReleasesMemory] long bytes);
+            }
+            """;
+        _solution.AddThreeProjects(Outbox.Replace("class Outbox", "class Outbox(IBudget budget)") + Budget);
+
+        var result = await FixAsync();
+
+        Assert.Equal(["Outbox"], result.NewDisposables);
+        Assert.Contains("'Outbox' gets a 'Dispose'. Make sure that its owner calls it", ReportOf(result));
+    }
+
+    [Fact]
     public async Task FileOfTwoFrameworks_IsFixedOnce_ForARuleOfTheCommandLine()
     {
         _solution.Add("Queues", Outbox);
@@ -191,13 +209,13 @@ public sealed class SolutionFixTests : IDisposable
         );
     }
 
+    private string ReportOf(FixResult result) =>
+        CheckedSources.TextOf(output => FixReport.Write(result, _solution.Folder, isDryRun: false, output));
+
     private async Task AssertLeftAsync(string reason)
     {
-        var result = await FixAsync();
+        var report = ReportOf(await FixAsync());
 
-        var report = CheckedSources.TextOf(output =>
-            FixReport.Write(result, _solution.Folder, isDryRun: false, output)
-        );
         Assert.Matches($@"^Queues.cs\(3,\d+\): MT1010: .*\n  Not fixed: .*{reason}", report);
         Assert.Contains("Changed 0 files.\n1 warning before, 1 left.", report);
     }

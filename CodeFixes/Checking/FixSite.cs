@@ -133,7 +133,12 @@ internal sealed class FixSite
         Next();
     }
 
-    private void Next() => Candidate = _candidates.MoveNext() ? _candidates.Current : null;
+    private void Next()
+    {
+        Candidate = _candidates.MoveNext() ? _candidates.Current : null;
+        if (Candidate?.Edit.Flaw is { } flaw)
+            Reject(flaw);
+    }
 
     private IEnumerable<FixCandidate> Candidates()
     {

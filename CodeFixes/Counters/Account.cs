@@ -14,11 +14,15 @@ internal abstract record Account(TraceName Name)
     /// <summary>The object that new statements must lock, or null.</summary>
     public string? Lock { get; init; }
 
+    /// <summary>The local that sums up subtractions which must wait, or null.</summary>
+    public string? DeferredTo { get; init; }
+
     public virtual bool CanSubtract => true;
 
     public NewStatement Add(string amount) => Locked(Addition(amount));
 
-    public NewStatement Subtract(string amount) => Locked(Subtraction(amount));
+    public NewStatement Subtract(string amount) =>
+        DeferredTo is null ? Locked(Subtraction(amount)) : Line($"{DeferredTo} += {amount};");
 
     protected abstract string Addition(string amount);
 

@@ -44,6 +44,17 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
                 && Of(fault, (outer as ConditionalAccessExpressionSyntax)?.WhenNotNull ?? outer) is not null
             );
 
+    /// <summary>Whether the code is part of an amount that any account adds or reserves.</summary>
+    public static bool IsInAddedAmount(Fault fault, ExpressionSyntax code) =>
+        code.Ancestors()
+            .OfType<ExpressionSyntax>()
+            .Any(outer =>
+                Of(fault, outer) is { Adds: true }
+                || (
+                    fault.SymbolOf(outer) is IMethodSymbol method && ResultTypes.Of(method)?.Name == "MemoryReservation"
+                )
+            );
+
     public SourceEdit ReplaceAmount(SourceEdit edit, string amount) =>
         edit.Replace(
             Amount,

@@ -20,8 +20,8 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>The elements to insert in place of those that have views.</summary>
     public Dictionary<CollectionChange, string> Copies { get; init; } = [];
 
-    /// <summary>Whether an element has the same size after other code has used it.</summary>
-    public bool MaySubtractLate { get; init; }
+    /// <summary>Null for a count that exists already. It goes on subtracting an element at its removal.</summary>
+    public LateSubtraction? Late { get; init; }
 
     /// <summary>Adds the updates that a change does not have.</summary>
     public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
@@ -82,7 +82,9 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             return true;
 
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
-        if (!adds && MaySubtractLate && LateSubtraction.TryWrite(fault, edit, change, account, size))
+        if (subtracts && Late is not null)
+            account = Late.Defer(change, account, stem => NewName(stem, change));
+        if (account is null)
             return true;
         var updates = new ChangeUpdates(fault, change, account, size, stem => NewName(stem, change));
         if (Copies.TryGetValue(change, out var copy))

@@ -33,6 +33,24 @@ internal static class CopyScope
         };
     }
 
+    /// <summary>
+    /// The sizes of the uncounted local streams, lists and writers that the copy is made from, and that stay alive beside it. A closed
+    /// <see cref="MemoryStream"/> has no length, but still has its buffer.
+    /// </summary>
+    public static IEnumerable<string> SizesOfBuilders(Fault fault) =>
+        (
+            from name in fault.Acquisition.DescendantNodes().OfType<IdentifierNameSyntax>()
+            where Expressions.ValueOf(fault, name) is { } first && StoreUses.IsNewAndEmpty(fault, first)
+            let builder = (ILocalSymbol)fault.SymbolOf(name)!
+            let uses = Expressions.UsesOf(fault, builder).ToList()
+            where PlainSizes.Has(builder.Type) && PlainSizes.CanChange(builder.Type)
+            where builder.IsUsing || uses.Exists(use => use.SpanStart > fault.Acquisition.Span.End)
+            where !uses.Exists(use => AccountUpdate.IsInAddedAmount(fault, use))
+            select builder.Type.Name == nameof(MemoryStream)
+                ? $"{name}.GetBuffer().Length"
+                : PlainSizes.Of($"{name}", builder.Type)
+        ).Distinct();
+
     /// <summary>Whether the copy may still be in use after those statements, through an outer local, a task or a result.</summary>
     public static bool IsOutlived(Fault fault, List<StatementSyntax> scope)
     {

@@ -1,4 +1,5 @@
 using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;
@@ -7,62 +8,122 @@ using static MemTrace.CodeFixes.Editing.NewStatement;
 
 namespace MemTrace.CodeFixes.Counters;
 
-/// <summary>An element that is removed and then sent is alive until that <c>await</c> ends. It is subtracted in a <c>finally</c> block.</summary>
-internal static class LateSubtraction
+/// <summary>
+/// An element that is removed and then sent is alive until that <c>await</c> ends. It is subtracted in a <c>finally</c> block, or
+/// else the edit gets a <see cref="SourceEdit.Flaw"/>.
+/// </summary>
+internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account account, ElementSize size, bool isSizeFixed)
 {
-    public static bool IsNeeded(Fault fault, CollectionChange removal) => AwaitedElement(fault, removal) is not null;
+    private readonly List<(List<StatementSyntax> Scope, NewStatement Subtraction)> _finallyBlocks = [];
 
-    /// <summary>Returns false, and leaves the edit as it is, if the element must be subtracted at its removal.</summary>
-    public static bool TryWrite(
-        Fault fault,
-        SourceEdit edit,
-        CollectionChange removal,
-        Account account,
-        ElementSize size
-    )
+    /// <summary>Returns the account to subtract from at the removal itself. Null if nothing is to be written there.</summary>
+    public Account? Defer(CollectionChange removal, Account atRemoval, Func<string, string> newName)
     {
-        // The sends of several calls may end at the same time.
-        var wouldRace = account is CounterAccount { Interlocked: null, Lock: null };
-        if (wouldRace || size.Uses(ElementSize.Key) > 0 || AwaitedElement(fault, removal) is not { } element)
-            return false;
+        var element = new RemovedElement(fault, removal);
+        if (element.LateUses.Count == 0)
+            return atRemoval;
+        if (TryMeasureLater(removal, element))
+            return null;
+        var sum = newName("removedBytes");
+        if (TrySubtractSum(removal, element, sum))
+            return atRemoval with { DeferredTo = sum };
+        edit.Flaw =
+            $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or after an 'await', and the count could not end with that use.";
+        return null;
+    }
 
-        // Code that reads the count, or stores the element again, must find it subtracted.
-        var scope = ScopeOf(fault, removal).Scope;
+    /// <summary>Call it after the other changes, because a <c>try</c> block indents those inside it.</summary>
+    public void WriteFinallyBlocks()
+    {
+        foreach (var (scope, subtraction) in _finallyBlocks)
+        {
+            if (scope[0].Parent is BlockSyntax)
+                edit.WrapInTry(scope, subtraction);
+            else
+                edit.ReplaceStatement(scope[0], Try(Line($"{scope[0]}"), "finally", subtraction));
+        }
+    }
+
+    /// <summary>For an element that stays in one variable, and keeps its size.</summary>
+    private bool TryMeasureLater(CollectionChange removal, RemovedElement element)
+    {
+        var (declaration, scope) = ScopeOf(removal);
         if (
-            scope.Exists(statement =>
-                Accounts.IsReadIn(fault, account, statement.Span)
-                || fault.Changes.Exists(change => statement.Contains(change.Node))
-            )
+            !isSizeFixed
+            || size.Uses(ElementSize.Key) > 0
+            || declaration is null
+            || fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) is not { } variable
+            || Expressions.UsesOf(fault, variable).Any(Expressions.IsWritten)
+            || !Covers(scope, element)
+            || SubtractionAfter(scope, size.For(key: null, NewNames.Escaped(variable.Name))) is not { } subtraction
         )
             return false;
+        if (element.UnawaitedTasks.FirstOrDefault() is { } task)
+            return scope is [var only]
+                && (only == task || only == task.Parent)
+                && ReturnedTask.TryAwait(fault, edit, task, subtraction);
+        return scope[0] is StatementSyntax && TryGuard([.. scope.Cast<StatementSyntax>()], subtraction);
+    }
 
-        var subtraction = account.Subtract(size.For(key: null, $"{element}"));
-        if (scope[0].Parent is BlockSyntax)
-            edit.WrapInTry(scope, subtraction);
-        else
-            edit.ReplaceStatement(scope[0], Try(Line($"{scope[0]}"), "finally", subtraction));
+    /// <summary>For any other, a local sums up what leaves. It is subtracted at the end of the innermost block that has all uses.</summary>
+    private bool TrySubtractSum(CollectionChange removal, RemovedElement element, string sum)
+    {
+        var start = removal
+            .Node.Ancestors()
+            .OfType<StatementSyntax>()
+            .FirstOrDefault(outer => outer.Parent is BlockSyntax block && element.LateUses.TrueForAll(block.Contains));
+        if (start is null || Bodies.Around(start) != Bodies.Around(removal.Node) || element.UnawaitedTasks.Any())
+            return false;
+        var onlyRemoves =
+            start is ExpressionStatementSyntax or LocalDeclarationStatementSyntax
+            && !element.LateUses.Exists(start.Contains);
+        var scope = EarlyRelease.Following(start).Prepend(start).Skip(onlyRemoves ? 1 : 0).ToList();
+
+        // The sum would grow with each iteration, though the earlier elements are gone.
+        var spansIterations = LoopsAround(removal.Node)
+            .Any(loop =>
+                start.Contains(loop)
+                && loop.DescendantNodes().OfType<AwaitExpressionSyntax>().Any()
+                && element.LateUses.Exists(loop.Contains)
+            );
+        if (spansIterations || !Covers(scope, element) || SubtractionAfter(scope, sum) is not { } subtraction)
+            return false;
+        edit.InsertBefore(start, Line($"long {sum} = 0;"));
+        return TryGuard(scope, subtraction);
+    }
+
+    /// <summary>A variable from outside a loop may take the element into the next iteration.</summary>
+    private static bool Covers(IReadOnlyList<SyntaxNode> scope, RemovedElement element) =>
+        element.LateUses.TrueForAll(use => scope.Any(code => code.Contains(use)))
+        && LoopsAround(scope[0])
+            .All(loop => element.Variables.All(variable => loop.Span.Contains(variable.Locations[0].SourceSpan)));
+
+    private static IEnumerable<SyntaxNode> LoopsAround(SyntaxNode code) => code.Ancestors().Where(EarlyRelease.IsLoop);
+
+    /// <summary>Null if calls that end at the same time would race, or if the scope reads the count and so may wait for it to fall.</summary>
+    private NewStatement? SubtractionAfter(IReadOnlyList<SyntaxNode> scope, string amount) =>
+        Accounts.LockedAt(fault, account, Bodies.Around(scope[0]))
+            is var locked
+                and not CounterAccount { Interlocked: null, Lock: null }
+        && !scope.Any(code => Accounts.IsReadIn(fault, account, code.Span))
+            ? locked.Subtract(amount)
+            : null;
+
+    /// <summary>One edit cannot write a <c>try</c> block inside another.</summary>
+    private bool TryGuard(List<StatementSyntax> scope, NewStatement subtraction)
+    {
+        if (
+            _finallyBlocks
+                .SelectMany(other => other.Scope)
+                .Any(guarded => scope.Exists(code => code.Span.OverlapsWith(guarded.Span)))
+        )
+            return false;
+        _finallyBlocks.Add((scope, subtraction));
         return true;
     }
 
-    private static ExpressionSyntax? AwaitedElement(Fault fault, CollectionChange removal)
-    {
-        var (declaration, scope) = ScopeOf(fault, removal);
-        if (
-            declaration is null
-            || fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) is not { } element
-        )
-            return null;
-        var uses = Expressions.UsesOf(fault, element).ToList();
-        return uses.Exists(Expressions.IsWritten)
-            ? null
-            : uses.Find(use =>
-                scope.Exists(statement => statement.Contains(use))
-                && use.Ancestors().OfType<AwaitExpressionSyntax>().Any()
-            );
-    }
-
-    /// <summary>The variable that gets the element, and the statements that run exactly when there is one.</summary>
-    private static (SyntaxNode? Variable, List<StatementSyntax> Scope) ScopeOf(Fault fault, CollectionChange removal) =>
+    /// <summary>The variable that gets the element, and the code that runs exactly when there is one.</summary>
+    private (SyntaxNode? Variable, List<SyntaxNode> Scope) ScopeOf(CollectionChange removal) =>
         removal switch
         {
             { Form: ChangeForm.Drain, Node.Parent: ForEachStatementSyntax loop } => (
@@ -82,14 +143,15 @@ internal static class LateSubtraction
             } => (variable, [.. EarlyRelease.Following(statement)]),
             { Form: ChangeForm.Remove, Value: DeclarationExpressionSyntax variable } => (
                 variable.Designation,
-                AfterSuccess(fault, removal.Node)
+                AfterSuccess(removal.Node)
             ),
             _ => (null, []),
         };
 
-    private static List<StatementSyntax> AfterSuccess(Fault fault, ExpressionSyntax call) =>
+    private List<SyntaxNode> AfterSuccess(ExpressionSyntax call) =>
         Surroundings.Widened(call, value: true) switch
         {
+            ({ Parent: ConditionalExpressionSyntax choice }, var value) => [value ? choice.WhenTrue : choice.WhenFalse],
             ({ Parent: WhileStatementSyntax loop }, true) => StatementsOf(loop.Statement),
             ({ Parent: IfStatementSyntax branch }, true) => StatementsOf(branch.Statement),
             ({ Parent: IfStatementSyntax { Else: null, Parent: BlockSyntax } guard }, false)
@@ -100,7 +162,7 @@ internal static class LateSubtraction
             _ => [],
         };
 
-    private static List<StatementSyntax> StatementsOf(StatementSyntax body) =>
+    private static List<SyntaxNode> StatementsOf(StatementSyntax body) =>
         body switch
         {
             BlockSyntax block => [.. block.Statements],

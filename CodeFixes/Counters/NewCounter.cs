@@ -41,12 +41,14 @@ internal sealed class NewCounter
         var changes = fields.SelectMany(fault.ChangesOf).ToList();
         var locks = changes.Select(change => Accounts.LockAround(change.Node)).Distinct().ToList();
         var isProtected = locks is [not null] || (locks is [null] && !changes.Exists(MayOverlap));
-        return CanDeclare(fault) ? new(fault, fields[0], fields[0].Name, isAtomic: !isProtected) : null;
+        var subtractsLate = changes.Exists(change => new RemovedElement(fault, change).LateUses.Count > 0);
+        return CanDeclare(fault)
+            ? new(fault, fields[0], fields[0].Name, isAtomic: !isProtected || subtractsLate)
+            : null;
 
         // Asynchronous calls can share a single value without any protection.
         bool MayOverlap(CollectionChange change) =>
             change.IsShared
-            || LateSubtraction.IsNeeded(fault, change)
             || (change.IsOfSingleValue && fault.Type.DescendantNodes().OfType<AwaitExpressionSyntax>().Any());
     }
 

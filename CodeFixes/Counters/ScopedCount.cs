@@ -124,11 +124,15 @@ internal static class ScopedCount
             return null;
         if (updates.All is [var known, ..] && !place.MayBeNull)
             amount = updates.AmountOf(known);
+        var builders = updates.All.Count == 0 ? CopyScope.SizesOfBuilders(fault).ToList() : [];
+        if (builders.Count > 0)
+            amount = "(long)" + string.Join(" + ", builders.Prepend(amount).Select(HeldSize.AsSummand));
         if (!account.CanSubtract)
             return place.Write([account.Add(amount)]);
 
         List<NewStatement> report = [];
-        if (PlainSizes.CanChange(place.Type) || !updates.All.TrueForAll(update => IsRepeatable(fault, update.Amount)))
+        var mayChange = builders.Count > 0 || PlainSizes.CanChange(place.Type);
+        if (mayChange || !updates.All.TrueForAll(update => IsRepeatable(fault, update.Amount)))
         {
             var bytes = NewNames.For(place.Name + "Bytes", fault.Acquisition);
             report.Add(Line($"var {bytes} = {amount};"));

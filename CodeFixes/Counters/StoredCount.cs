@@ -33,7 +33,17 @@ internal static class StoredCount
             && accounts.Count > 0
             && !accounts.Exists(account => new Pairing(fault, account).HasLooseSubtraction)
         )
-            proposals.AddRange(WithNewCounter(fault, stored, fields, OwnCounterKey));
+        {
+            // A container disposes the services that it creates. Code that says 'new' would not call a new 'Dispose'.
+            var wouldLeak =
+                proposals.FirstOrDefault()?.Edits.FirstOrDefault()?.NewDisposable is { } owner
+                && DisposeMethod.IsCreatedInProject(fault, owner);
+            proposals.InsertRange(
+                wouldLeak ? 0 : proposals.Count,
+                WithNewCounter(fault, stored, fields, OwnCounterKey)
+            );
+        }
+
         return isUncounted && stored.Sizes[0].MayDrift
             ? proposals.Select(proposal => proposal with { NeedsReview = true })
             : proposals;
@@ -95,13 +105,14 @@ internal static class StoredCount
         var uncounted = changes.Where(change => change.Inserts && !pairing.UpdatesOf(change, adds: true).Any());
         if (ViewCopies.For(fault, uncounted, stored.Sizes[0]) is not { } copies)
             yield break;
+        var isSizeFixed = !PlainSizes.CanChange(stored.Type) && !stored.Sizes[0].MayDrift;
         foreach (var (edit, size, timing) in Attempts(fault, stored, pairing))
         {
             edit.WritesWholeCount = startsCount;
             var writer = new ChangeWriter(fault, pairing, size, edit)
             {
                 Copies = copies,
-                MaySubtractLate = startsCount && !PlainSizes.CanChange(stored.Type) && !stored.Sizes[0].MayDrift,
+                Late = startsCount ? new(fault, edit, account, size, isSizeFixed) : null,
             };
             var countsCopy =
                 (!fault.IsAboutRelease && writer.TryRecount(stored.Change, timing))
@@ -111,7 +122,10 @@ internal static class StoredCount
                 && changes.TrueForAll(change => change == stored.Change || writer.TryComplete(change))
                 && (!startsCount || new FinalRelease(fault, account, size).TryWrite(edit, fields))
             )
+            {
+                writer.Late?.WriteFinallyBlocks();
                 yield return edit;
+            }
         }
     }
 

@@ -100,6 +100,17 @@ internal static class DisposeMethod
         var before = type.ConstraintClauses.FirstOrDefault()?.WhereKeyword ?? type.OpenBraceToken;
         edit.Insert(before.GetPreviousToken().Span.End, (type.BaseList is null ? " : " : ", ") + name);
         edit.AddLast(fault, [Summary, .. NewMembers.Method(fault, "public void Dispose()", statements)]);
+        edit.NewDisposable = owner;
         return true;
     }
+
+    public static bool IsCreatedInProject(Fault fault, INamedTypeSymbol type) =>
+        (
+            from file in fault.Source.Model.Compilation.SyntaxTrees
+            let root = file.GetRoot(fault.CancellationToken)
+            where root.DescendantTokens().Any(token => token.ValueText == type.Name)
+            let model = fault.Source.Model.Compilation.GetSemanticModel(file)
+            from creation in root.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
+            select model.GetTypeInfo(creation, fault.CancellationToken).Type
+        ).Any(created => SymbolFacts.Same(created, type));
 }

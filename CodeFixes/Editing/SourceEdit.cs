@@ -36,6 +36,12 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether the edit writes every update of its count. It is then right even where the analysis cannot follow it (MT5001).</summary>
     public bool WritesWholeCount { get; set; }
 
+    /// <summary>Why the edit is wrong, though the check might pass it. It completes "This fix changes nothing, because".</summary>
+    public string? Flaw { get; set; }
+
+    /// <summary>The class that the edit makes disposable, or null.</summary>
+    public INamedTypeSymbol? NewDisposable { get; set; }
+
     /// <summary>The calls whose effect the new code has in another way.</summary>
     public HashSet<SyntaxNode> Restated { get; } = [];
 

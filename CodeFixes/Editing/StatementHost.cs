@@ -35,14 +35,17 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
     }
 
     /// <summary>Narrows <c>return test ? a : b</c> to the arm that has a part. Any other host stays as it is.</summary>
-    public StatementHost InArmOf(ExpressionSyntax part)
+    public StatementHost InArmOf(ExpressionSyntax part, Func<ExpressionSyntax, NewStatement[]>? returnOtherArm = null)
     {
         if (!Returns || Expression is not ConditionalExpressionSyntax choice || choice.Condition.Contains(part))
             return this;
         var (arm, test, other) = choice.WhenTrue.Contains(part)
             ? (choice.WhenTrue, Negation.Of(choice.Condition), choice.WhenFalse)
             : (choice.WhenFalse, choice.Condition.ToString(), choice.WhenTrue);
-        var exit = NewStatement.Line(other is ThrowExpressionSyntax ? $"{other};" : $"return {other};");
+        var exit =
+            other is ThrowExpressionSyntax
+                ? [NewStatement.Line($"{other};")]
+                : returnOtherArm?.Invoke(other) ?? [NewStatement.Line($"return {other};")];
         return this with { Expression = arm, Guard = NewStatement.Block($"if ({test})", exit) };
     }
 

@@ -89,7 +89,7 @@ internal static class EarlyRelease
             _ => [],
         };
 
-    private static bool IsLoop(SyntaxNode node) =>
+    public static bool IsLoop(SyntaxNode node) =>
         node is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax or CommonForEachStatementSyntax;
 
     private static bool IsWork(Fault fault, StatementSyntax statement) =>

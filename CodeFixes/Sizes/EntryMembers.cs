@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -67,7 +68,7 @@ internal static class EntryMembers
             return [];
         IAssemblySymbol[] assemblies = [fault.Source.Model.Compilation.Assembly, type.ContainingAssembly];
         return from assembly in assemblies.Distinct<IAssemblySymbol>(SymbolEqualityComparer.Default)
-            from other in TypesIn(assembly.GlobalNamespace)
+            from other in ShapeTable.TypesIn(assembly.GlobalNamespace)
             where other.SelfAndBases().Skip(1).Any(part => SymbolFacts.Same(part, type))
             from member in DeclaredIn(fault, other)
             select member with
@@ -75,11 +76,6 @@ internal static class EntryMembers
                 IsReadable = false,
             };
     }
-
-    private static IEnumerable<ITypeSymbol> TypesIn(INamespaceOrTypeSymbol container) =>
-        container is ITypeSymbol type
-            ? type.GetTypeMembers().SelectMany(TypesIn).Prepend(type)
-            : ((INamespaceSymbol)container).GetMembers().SelectMany(TypesIn);
 
     private static EntryMember OfField(Fault fault, IFieldSymbol field)
     {

@@ -83,6 +83,6 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
         return !insertion.IsBulk && (isNew || isCheckedByCompiler);
     }
 
-    private static string AsSummand(string term) =>
+    public static string AsSummand(string term) =>
         SyntaxFactory.ParseExpression(term).IsKind(SyntaxKind.MultiplyExpression) ? term : Expressions.AsOperand(term);
 }

@@ -20,6 +20,10 @@ internal static class FixReport
         output.WriteLine($"{verb} {Words.Count(result.Files.Count, "file")}{(result.Files.Count > 0 ? ':' : '.')}");
         foreach (var file in result.Files)
             output.WriteLine($"  {Words.Printable(file.PathFrom(folder))}");
+        foreach (var type in result.NewDisposables)
+            output.WriteLine(
+                $"'{type}' gets a 'Dispose'. Make sure that its owner calls it, or its bytes stay counted."
+            );
         output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
         report.PrintNotes(result.Check);
     }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
@@ -27,6 +28,26 @@ internal sealed class SolutionEdits(Solution loaded)
     }
 
     public Task<FileEdit[]> FilesAsync(Solution edited) => Task.WhenAll(Edited(loaded, edited).Select(EditOfAsync));
+
+    /// <summary>The names of the classes that the edits have made disposable.</summary>
+    public async Task<List<string>> NewDisposablesAsync(Solution edited)
+    {
+        List<string> names = [];
+        foreach (var document in Edited(loaded, edited))
+            names.AddRange(
+                (await DisposablesInAsync(document)).Except(await DisposablesInAsync(loaded.GetDocument(document.Id)!))
+            );
+        return names;
+    }
+
+    private static async Task<IEnumerable<string>> DisposablesInAsync(Document document)
+    {
+        var model = (await document.GetSemanticModelAsync())!;
+        return from declaration in Declarations.TypesIn(await model.SyntaxTree.GetRootAsync())
+            let type = (ITypeSymbol)model.GetDeclaredSymbol(declaration)!
+            where type.Interfaces.Any(contract => contract.SpecialType == SpecialType.System_IDisposable)
+            select type.ToDisplayString();
+    }
 
     private static List<Document> Edited(Solution before, Solution after) =>
         [

@@ -13,7 +13,7 @@ internal sealed class SolutionFix(AddedSettings settings, Terminal terminal)
     public async Task<FixResult> RunAsync(string folder, IReadOnlyList<SolutionProject> projects)
     {
         if (projects.SelectMany(project => project.Targets).FirstOrDefault()?.Solution is not { } solution)
-            return new(0, await new SolutionCheck(settings, terminal).RunAsync(folder, projects), [], []);
+            return new(0, await new SolutionCheck(settings, terminal).RunAsync(folder, projects), [], [], []);
 
         var edits = new SolutionEdits(solution);
         var check = await CheckAsync(solution);
@@ -43,6 +43,7 @@ internal sealed class SolutionFix(AddedSettings settings, Terminal terminal)
                 warningsBefore,
                 check,
                 await edits.FilesAsync(solution),
+                await edits.NewDisposablesAsync(solution),
                 WarningsOf(check).ConvertAll(warning => (warning, reasonOf(warning)))
             );
     }
@@ -54,10 +55,12 @@ internal sealed class SolutionFix(AddedSettings settings, Terminal terminal)
 /// <param name="WarningsBefore">The number of warnings and errors that the solution had.</param>
 /// <param name="Check">The check of the fixed solution.</param>
 /// <param name="Files">The edits, which are not saved yet.</param>
+/// <param name="NewDisposables">The classes that they make disposable.</param>
 /// <param name="Left">The warnings and errors of that check.</param>
 internal sealed record FixResult(
     int WarningsBefore,
     SolutionResult Check,
     IReadOnlyList<FileEdit> Files,
+    IReadOnlyList<string> NewDisposables,
     IReadOnlyList<(Finding Warning, string Reason)> Left
 );
