@@ -20,7 +20,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>The elements to insert in place of those that have views.</summary>
     public Dictionary<CollectionChange, string> Copies { get; init; } = [];
 
-    /// <summary>Null for a count that exists already. It goes on subtracting an element at its removal.</summary>
+    /// <summary>For the fields whose count is new. Any other goes on subtracting an element at its removal.</summary>
     public LateSubtraction? Late { get; init; }
 
     /// <summary>Adds the updates that a change does not have.</summary>
@@ -82,7 +82,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             return true;
 
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
-        if (subtracts && Late is not null)
+        if (subtracts && Late is not null && !pairing.Follows(change.Store))
             account = Late.Defer(change, account, stem => NewName(stem, change));
         if (account is null)
             return true;

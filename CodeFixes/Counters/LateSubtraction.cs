@@ -101,22 +101,20 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
     private static IEnumerable<SyntaxNode> LoopsAround(SyntaxNode code) => code.Ancestors().Where(EarlyRelease.IsLoop);
 
     /// <summary>Null if calls that end at the same time would race, or if the scope reads the count and so may wait for it to fall.</summary>
-    private NewStatement? SubtractionAfter(IReadOnlyList<SyntaxNode> scope, string amount) =>
-        Accounts.LockedAt(fault, account, Bodies.Around(scope[0]))
-            is var locked
-                and not CounterAccount { Interlocked: null, Lock: null }
-        && !scope.Any(code => Accounts.IsReadIn(fault, account, code.Span))
-            ? locked.Subtract(amount)
-            : null;
+    private NewStatement? SubtractionAfter(IReadOnlyList<SyntaxNode> scope, string amount)
+    {
+        var locked = Accounts.LockedAt(fault, account, Bodies.Around(scope[0]));
+        var wouldRace = locked is CounterAccount { Interlocked: null, Lock: null };
+        return wouldRace || scope.Any(code => Accounts.IsReadIn(fault, account, code.Span))
+            ? null
+            : locked.Subtract(amount);
+    }
 
     /// <summary>One edit cannot write a <c>try</c> block inside another.</summary>
     private bool TryGuard(List<StatementSyntax> scope, NewStatement subtraction)
     {
-        if (
-            _finallyBlocks
-                .SelectMany(other => other.Scope)
-                .Any(guarded => scope.Exists(code => code.Span.OverlapsWith(guarded.Span)))
-        )
+        var guarded = _finallyBlocks.SelectMany(other => other.Scope);
+        if (guarded.Any(other => scope.Exists(code => code.Span.OverlapsWith(other.Span))))
             return false;
         _finallyBlocks.Add((scope, subtraction));
         return true;

@@ -112,7 +112,7 @@ internal static class StoredCount
             var writer = new ChangeWriter(fault, pairing, size, edit)
             {
                 Copies = copies,
-                Late = startsCount ? new(fault, edit, account, size, isSizeFixed) : null,
+                Late = new(fault, edit, account, size, isSizeFixed),
             };
             var countsCopy =
                 (!fault.IsAboutRelease && writer.TryRecount(stored.Change, timing))
@@ -123,7 +123,7 @@ internal static class StoredCount
                 && (!startsCount || new FinalRelease(fault, account, size).TryWrite(edit, fields))
             )
             {
-                writer.Late?.WriteFinallyBlocks();
+                writer.Late.WriteFinallyBlocks();
                 yield return edit;
             }
         }

@@ -23,12 +23,16 @@ internal static class HolderCount
         var store = fault is { IsAtHolder: true, Path: [.., var last] } ? fault.NodeAt(last.Location) : fault.Node;
 
         // A listed collection has no chain, and MT1007 may be shown at a release. The fix counts all insertions, whichever it starts at.
-        var insertion = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true)
-            ?? insertions.FirstOrDefault();
+        var atStore = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true);
+        var insertion = atStore ?? insertions.FirstOrDefault();
         if (
             insertion is null
             || HeldSize.Candidates(fault, insertion).ToList() is not [{ Sum: not null } first, ..] sizes
         )
+            return [];
+
+        // A store such as '_lists[key].Add(copy)' grows an element after its insertion, where it would be measured.
+        if (fault is { IsAtHolder: true, Path: [_, ..] } && atStore is null && first.MayDrift)
             return [];
         return StoredCount
             .Proposals(fault.In(insertion.Node), [new(insertion, first.Terms[0].Type, sizes)])
