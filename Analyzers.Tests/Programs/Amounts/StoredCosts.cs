@@ -521,15 +521,15 @@ namespace BufferOfConstantLength_IsMeasuredAtTheRemoval.Correct
 
         public void Add(byte[] body)
         {
-            var note = new Note(body, new int[3]);
-            trace.Add(note.Body.Length + note.Tag.Length * sizeof(int));
-            _notes.Enqueue(note);
+            var item = new Note(body, new int[3]);
+            trace.Add(item.Body.Length + item.Tag.Length * sizeof(int));
+            _notes.Enqueue(item);
         }
 
         public void Drop()
         {
-            var note = _notes.Dequeue();
-            trace.Subtract(note.Body.Length + note.Tag.Length * sizeof(int));
+            var item = _notes.Dequeue();
+            trace.Subtract(item.Body.Length + item.Tag.Length * sizeof(int));
         }
     }
 }
@@ -544,15 +544,15 @@ namespace BufferOfConstantLength_IsMeasuredAtTheRemoval.Faulty
 
         public void Add(byte[] body)
         {
-            var note = new Note(body, new int[3]);
-            trace.Add(note.Body.Length + note.Tag.Length * sizeof(int));
-            _notes.Enqueue(note);
+            var item = new Note(body, new int[3]);
+            trace.Add(item.Body.Length + 12);
+            _notes.Enqueue(item);
         }
 
         public void Drop()
         {
-            var note = _notes.Dequeue(); // MT2008
-            trace.Subtract(note.Body.Length + note.Tag.Length);
+            var item = _notes.Dequeue(); // MT2008
+            trace.Subtract(item.Body.Length + item.Tag.Length);
         }
     }
 }
