@@ -50,6 +50,7 @@ public class Block(Pool pool)
 {
     public byte[] Data = [];
     public void Return() => pool.Free.Push(this);
+    public void Adopt(Block other) => pool.Free.Push(other);
     public void Sample() => pool.Samples.Add(Data.ToArray());
 }
 public sealed record Row(Block Block);
@@ -57,6 +58,8 @@ public interface IRows { [LendsMemory(GrowingOnly = true)] Row Get(int id); }
 private readonly List<Block> _kept = []; // MT1010
 public void Use(IRows rows) { var block = rows.Get(1).Block; block.Sample(); block.Return(); }
 public void Keep(IRows rows) => _kept.Add(rows.Get(2).Block);
+private readonly List<Block> _drafts = []; // MT1010
+public void Draft(IRows rows) { var draft = new Block(new()); draft.Adopt(rows.Get(3).Block); _drafts.Add(draft); }
 """
         );
 

@@ -48,13 +48,17 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
     private bool TryMeasureLater(CollectionChange removal, RemovedElement element)
     {
         var (declaration, scope) = ScopeOf(removal);
+        var variable = declaration is null
+            ? null
+            : fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken);
+        if (variable is null || !Covers(scope, element))
+            return false;
+        var hasSameSizeLater =
+            isSizeFixed
+            && size.Uses(ElementSize.Key) == 0
+            && !Expressions.UsesOf(fault, variable).Any(Expressions.IsWritten);
         if (
-            !isSizeFixed
-            || size.Uses(ElementSize.Key) > 0
-            || declaration is null
-            || fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) is not { } variable
-            || Expressions.UsesOf(fault, variable).Any(Expressions.IsWritten)
-            || !Covers(scope, element)
+            !hasSameSizeLater
             || SubtractionAfter(scope, size.For(key: null, NewNames.Escaped(variable.Name))) is not { } subtraction
         )
             return false;

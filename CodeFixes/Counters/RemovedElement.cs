@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
-using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -109,7 +108,7 @@ internal sealed class RemovedElement
             .OfType<ExpressionSyntax>()
             .LastOrDefault(value =>
                 value is InvocationExpressionSyntax or IdentifierNameSyntax
-                && ValueOf.IsTask(_fault.TypeOf(value))
+                && _fault.TypeOf(value).IsTask()
                 && _fault.SymbolOf(value)?.Name != nameof(Task.FromResult)
             );
 

@@ -32,7 +32,8 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         var storesDelegate = write.Holder is not null && step.Payload.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
         var isInCache =
-            (write.Place is { Head: var outermost } && solver.IsStorage(outermost)) || step.Payload.RegistersItself;
+            (write.Place is { Head: var outermost } && solver.IsStorage(outermost))
+            || (step.Payload.RegistersItself && solver.CachedObjects.Contains(node));
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
         {
             Keep(step);

@@ -23,10 +23,13 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, Ha
         var staysInEntries =
             accesses is [{ Role: LinkRole.Move }, .., { Role: LinkRole.Origin }]
             && accesses.TrueForAll(access => cachedObjects.Contains(access.Step.Edge!.From));
-        
+
         // As with any part of a cache, the reads are followed from the lender's calls.
         return staysInEntries
-            ? new(HolderState.Undecided, "they may only move between cached entries", accesses[0].Syntax) { ProvenanceOfReads = null }
+            ? new(HolderState.Undecided, "they may only move between cached entries", accesses[0].Syntax)
+            {
+                ProvenanceOfReads = null,
+            }
             : null;
     }
 
