@@ -19,7 +19,7 @@ public sealed class FixActionTests
     [InlineData(
         "MT1010",
         "Count the bytes in '_queue' with a new field",
-        "Count the bytes in a new 'MemoryTrace' parameter of the constructor",
+        "Count the bytes in a new 'MemoryTrace' parameter of the constructor, and add a 'Dispose' that the owner of each 'QueuesPages' must call",
         "Accept this holder"
     )]
     [InlineData(
