@@ -38,12 +38,27 @@ public void KeepBody(Frames frames) => _bodies.Add(frames.Get(1).Body.Data.ToArr
         );
 
     [Fact]
-    public Task PartOfAnEntryThatRegistersItself_StaysInTheCache() =>
+    public Task PartOfAnEntryThatLendsToo_IsPayload() =>
+        CheckAsync(
+            """
+public class Block { public byte[] Data = []; [LendsMemory] public byte[] Read() => Data; }
+public sealed record Segment(Block Block);
+public interface ISegments { [LendsMemory] Segment Get(int id); }
+public class Node { public byte[] Data = []; public Node Next = null!; [LendsMemory] public Node Child() => Next; }
+private readonly List<byte[]> _blocks = []; // MT1010
+private readonly List<byte[]> _nodes = []; // MT1010
+public void Keep(ISegments segments) => _blocks.Add(segments.Get(1).Block.Data.ToArray());
+public void Keep(Node root) => _nodes.Add(root.Child().Next.Data.ToArray());
+"""
+        );
+
+    [Fact]
+    public Task CachedObjectInAnObjectThatItRefersTo_IsUndecided() =>
         CheckAsync(
             """
 public class Pool
 {
-    public readonly Stack<Block> Free = [];
+    public readonly Stack<Block> Free = []; // MT5001
     public readonly List<byte[]> Samples = []; // MT1010
 }
 public class Block(Pool pool)

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
@@ -51,7 +52,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             .Any(outer =>
                 Of(fault, outer) is { Adds: true }
                 || (
-                    fault.SymbolOf(outer) is IMethodSymbol method && ResultTypes.Of(method)?.Name == "MemoryReservation"
+                    fault.SymbolOf(outer) is IMethodSymbol method && fault.Source.Contracts.For(method).Reserves(method)
                 )
             );
 

@@ -28,7 +28,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
         if (TrySubtractSum(removal, element, sum))
             return atRemoval with { DeferredTo = sum };
         edit.Flaw =
-            $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or after an 'await', and the count could not end with that use.";
+            $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or after an 'await', and the fix has no safe place to subtract it afterwards.";
         return null;
     }
 
@@ -66,7 +66,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
             return scope is [var only]
                 && (only == task || only == task.Parent)
                 && ReturnedTask.TryAwait(fault, edit, task, subtraction);
-        return scope[0] is StatementSyntax && TryGuard([.. scope.Cast<StatementSyntax>()], subtraction);
+        return scope[0] is StatementSyntax && TryAddFinally([.. scope.Cast<StatementSyntax>()], subtraction);
     }
 
     /// <summary>For any other, a local sums up what leaves. It is subtracted at the end of the innermost block that has all uses.</summary>
@@ -93,7 +93,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
         if (spansIterations || !Covers(scope, element) || SubtractionAfter(scope, sum) is not { } subtraction)
             return false;
         edit.InsertBefore(start, Line($"long {sum} = 0;"));
-        return TryGuard(scope, subtraction);
+        return TryAddFinally(scope, subtraction);
     }
 
     /// <summary>A variable from outside a loop may take the element into the next iteration.</summary>
@@ -115,7 +115,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
     }
 
     /// <summary>One edit cannot write a <c>try</c> block inside another.</summary>
-    private bool TryGuard(List<StatementSyntax> scope, NewStatement subtraction)
+    private bool TryAddFinally(List<StatementSyntax> scope, NewStatement subtraction)
     {
         var guarded = _finallyBlocks.SelectMany(other => other.Scope);
         if (guarded.Any(other => scope.Exists(code => code.Span.OverlapsWith(other.Span))))

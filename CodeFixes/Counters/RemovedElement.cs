@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -109,7 +110,7 @@ internal sealed class RemovedElement
             .LastOrDefault(value =>
                 value is InvocationExpressionSyntax or IdentifierNameSyntax
                 && _fault.TypeOf(value).IsTask()
-                && _fault.SymbolOf(value)?.Name != nameof(Task.FromResult)
+                && (_fault.SymbolOf(value) as IMethodSymbol)?.HasTag("completed") != true
             );
 
     private bool FollowsAwait(ExpressionSyntax use) =>

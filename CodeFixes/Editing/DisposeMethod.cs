@@ -107,10 +107,9 @@ internal static class DisposeMethod
     public static bool IsCreatedInProject(Fault fault, INamedTypeSymbol type) =>
         (
             from file in fault.Source.Model.Compilation.SyntaxTrees
-            let root = file.GetRoot(fault.CancellationToken)
-            where root.DescendantTokens().Any(token => token.ValueText == type.Name)
+            where Mentions.TokensOf(file, type.Name) is not []
             let model = fault.Source.Model.Compilation.GetSemanticModel(file)
-            from creation in root.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
+            from creation in file.GetRoot(fault.CancellationToken).DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
             select model.GetTypeInfo(creation, fault.CancellationToken).Type
         ).Any(created => SymbolFacts.Same(created, type));
 }

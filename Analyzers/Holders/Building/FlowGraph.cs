@@ -147,7 +147,7 @@ internal sealed class FlowGraph
             .Select(FunctionOf)
             .Any(callee =>
                 callee
-                    .AnyOfPlaces(
+                    .PathSearchFor(
                         callee
                             .Code.Definitions.Of(callee.Symbol.Parameters[port - 1])
                             .Select(one => (one.Writer as IAssignmentOperation)?.Syntax)

@@ -131,7 +131,7 @@ internal sealed class SliceLength(FlowFunction function, IOperation? buffer)
         {
             var laterWrites = writes.Where(write => function.Control.IsBefore(test.Syntax, write)).ToList();
             var largeValueLeavesOrIsReplaced =
-                function.AnyOfPlaces(laterWrites, large.ValueOf).Between(null, number.Syntax) is null;
+                function.PathSearchFor(laterWrites, large.ValueOf).Between(null, number.Syntax) is null;
             var changesOnlyWhileSmall = laterWrites.Exists(write => function.Skips(write, large.ValueOf));
             return largeValueLeavesOrIsReplaced || changesOnlyWhileSmall;
         }

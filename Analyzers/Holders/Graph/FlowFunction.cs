@@ -62,12 +62,12 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
     /// <summary>Starts a question about the paths that run, or avoid, some of its code.</summary>
     /// <param name="code">The code.</param>
     /// <param name="known">The value of a simple condition, or null if it goes both ways.</param>
-    public PathSearch AnyOfPlaces(IEnumerable<SyntaxNode> code, Func<IOperation, bool?>? known = null) =>
+    public PathSearch PathSearchFor(IEnumerable<SyntaxNode> code, Func<IOperation, bool?>? known = null) =>
         new(Control, [.. code]) { Known = test => known is null ? null : Code.Evaluate(test, known) };
 
     /// <summary>Whether no path leads to some code if conditions have known values.</summary>
     public bool Skips(SyntaxNode code, Func<IOperation, bool?> known) =>
-        AnyOfPlaces([], known).Between(null, code) is null && AnyOfPlaces([]).Between(null, code) is not null;
+        PathSearchFor([], known).Between(null, code) is null && PathSearchFor([]).Between(null, code) is not null;
 
     /// <summary>The value that a condition like the given one has on each path to some code. Null if it can have both.</summary>
     public bool? ValueOnWayTo(SyntaxNode code, IOperation condition)
@@ -80,7 +80,7 @@ internal sealed class FlowFunction(IMethodSymbol symbol, SourceProject project)
     }
 
     /// <summary>The branches that lead to some code.</summary>
-    public List<Branch> GuardsOf(SyntaxNode code) => AnyOfPlaces([]).Between(null, code) ?? [];
+    public List<Branch> GuardsOf(SyntaxNode code) => PathSearchFor([]).Between(null, code) ?? [];
 
     /// <summary>Whether it is that function, or a lambda in it.</summary>
     public bool IsIn(FlowFunction outer) => this == outer || Delegate?.Function.IsIn(outer) == true;

@@ -47,19 +47,20 @@ internal sealed class HolderFootprint(LinkedProjects linked)
     /// <param name="edit">An edit since the run.</param>
     /// <param name="later">An empty graph of the edited projects.</param>
     /// <param name="symbols">Leads to the symbols of those.</param>
-    public bool IsTouchedBy(BodyEdits edit, FlowGraph later, SymbolMap symbols) =>
-        edit.Bodies.Count > 0
-        && linked.OwnerOf(edit.Before) is { } owner
-        && (
-            edit.Bodies.Exists(body =>
-                IsBuilt(body.Before)
-                || IsBuilt(body.Before.Parent!)
-                || ChangesNamesOfType(body.Before, body.After)
-                || MayChangeDeclarations(body.Before, owner, symbols)
-            )
-            || ChangesNamesOfFile(edit, later)
-            || IsFoundBySearch(edit, later, symbols)
+    public bool IsTouchedBy(BodyEdits edit, FlowGraph later, SymbolMap symbols)
+    {
+        if (edit.Bodies.Count == 0 || linked.OwnerOf(edit.Before) is not { } owner)
+            return false;
+        var changesWhatWasRead = edit.Bodies.Exists(body =>
+            IsBuilt(body.Before)
+            || IsBuilt(body.Before.Parent!)
+            || ChangesNamesOfType(body.Before, body.After)
+            || MayChangeDeclarations(body.Before, owner, symbols)
         );
+
+        // Any other body matters only if a new run would come to read it.
+        return changesWhatWasRead || ChangesNamesOfFile(edit, later) || IsFoundBySearch(edit, later, symbols);
+    }
 
     private static IEnumerable<SyntaxToken> TokensIn(SyntaxNode body, string name) =>
         Mentions.TokensOf(body.SyntaxTree, name).Where(token => body.Span.Contains(token.Span));

@@ -49,7 +49,7 @@ internal sealed class HolderReuse
                     return null;
             }
 
-            return new HolderMove(edits, symbols).Apply(Holders);
+            return new HolderRelocation(edits, symbols).Apply(Holders);
         }
     }
 }

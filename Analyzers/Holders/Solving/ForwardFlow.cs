@@ -12,7 +12,7 @@ internal sealed class ForwardFlow(Solver solver, FlowGraph graph)
     public void Continue(Step step)
     {
         var (node, fact) = (step.Node, step.Fact);
-        if (fact is PayloadFact { Entry: not null, Path: null, IsCopy: false })
+        if (fact is PayloadFact { IsCachedObject: true })
             solver.CachedObjects.Add(node);
         if (node.Sink is { } sink && !fact.IsDeferred)
             Arrive(step, sink);

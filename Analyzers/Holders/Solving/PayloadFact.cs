@@ -44,16 +44,8 @@ internal sealed record PayloadFact : FlowFact
     /// <summary>A short view still keeps its whole buffer alive, so only a copy can be minor.</summary>
     public bool IsMinor => IsCopy && Extent >= Extent.Small && !ViewsLargeCopy;
 
-    /// <summary><c>block.Pool.Free.Push(block)</c>: an object of the cache goes into another object that its own class refers to.</summary>
-    public bool RegistersItself =>
-        this
-            is {
-                Entry: { } entry,
-                IsCopy: false,
-                Path: null,
-                Write.Place: { Head.Field: { IsStatic: false } link, Rest.OwnField: not null }
-            }
-        && entry.DerivesFrom(link.ContainingType);
+    /// <summary>The value is a lent entry, or an object inside one.</summary>
+    public bool IsCachedObject => this is { Entry: not null, Path: null, IsCopy: false };
 
     /// <summary>Any part of such a buffer may have the payload now.</summary>
     public PayloadFact In(Backing buffer) => this with { Backing = buffer, Extent = Extent.Whole };

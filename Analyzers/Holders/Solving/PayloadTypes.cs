@@ -7,8 +7,8 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Finds the payload in a cached value, and drops each fact that the type of its node rules out.</summary>
 internal sealed class PayloadTypes(ShapeTable shapes)
 {
-    /// <summary>The classes and interfaces that lend entries.</summary>
-    public IReadOnlyList<ITypeSymbol> Lenders { get; init; } = [];
+    /// <summary>The members that lend entries.</summary>
+    public IReadOnlyList<Source> Lenders { get; init; } = [];
 
     /// <summary>The payload of a value that comes from a cache.</summary>
     public IEnumerable<PayloadFact> In(ValueShape value, PayloadFact fact)
@@ -29,7 +29,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
 
         // A tag or a document of a library can return bytes, and may have none.
         return Find(member, entry, kind, part =>
-                !LeadsBackToCache(part)
+                !IsCacheOf(entry.Entry!, part)
                 && shapes.WithImplementations(part).Any(form => shapes.Has(form, kind, depth: hasOwnBuffer ? 1 : 2))
             )
             .Select(part =>
@@ -117,7 +117,11 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
 
     /// <summary><c>page.Owner</c>: the cache is no part of its entry, and neither are the devices and pools that it has.</summary>
-    private bool LeadsBackToCache(ValueShape part) => part.Kind == ShapeKind.Object && Lenders.Any(part.MayBe);
+    /// <remarks>A node that lends its children is an entry itself.</remarks>
+    private bool IsCacheOf(ValueShape entry, ValueShape part) =>
+        part.Kind == ShapeKind.Object
+        && !part.MayBe(entry.Type)
+        && Lenders.Any(lender => part.MayBe(lender.Cache) && shapes.Of(lender.Result).MayBe(entry.Type));
 
     /// <summary>Strings are payload only where nothing else can be.</summary>
     private ShapeKind KindIn(ValueShape value) =>

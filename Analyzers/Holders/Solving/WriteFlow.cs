@@ -33,7 +33,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
         var isInCache =
             (write.Place is { Head: var outermost } && solver.IsStorage(outermost))
-            || (step.Payload.RegistersItself && solver.CachedObjects.Contains(node));
+            || solver.LinksCachedObjects(step);
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
         {
             Keep(step);

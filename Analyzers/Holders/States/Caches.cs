@@ -91,7 +91,7 @@ internal sealed class Caches(FlowGraph graph, IReadOnlyList<Source> sources, IRe
         var getsEntry =
             (fact is { Entry: { } entry, IsCopy: false } && IsEntry(entry.Type))
             || fact.Path?.Slots.Any(IsInEntry) == true;
-        if (Storage.Contains(field) || fact.RegistersItself)
+        if (Storage.Contains(field))
             return true;
         if (IsInEntry(field))
             return getsEntry || fact is { Entry: not null, IsCopy: false } || ReplacesPayload(arrival);

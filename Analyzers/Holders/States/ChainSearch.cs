@@ -95,6 +95,6 @@ internal sealed class ChainSearch
             .SelectMany(alias => alias.Out)
             .Any(use =>
                 use is { Kind: EdgeKind.Load, To.Sink.Kind: SinkKind.Await }
-                && use.Function.AnyOfPlaces([use.Syntax]).AlwaysPrecedes(wait.Syntax)
+                && use.Function.PathSearchFor([use.Syntax]).AlwaysPrecedes(wait.Syntax)
             );
 }

@@ -67,7 +67,7 @@ internal static class Contradictions
             .Select(use => use.Call.Syntax)
             .Concat(overwrites.Select(edge => edge.Syntax))
             .Where(removal => earlier.TrueForAll(fill => read.Function.Control.IsBefore(fill.Syntax, removal)));
-        return read.Function.AnyOfPlaces(removals).AlwaysPrecedes(read.Syntax);
+        return read.Function.PathSearchFor(removals).AlwaysPrecedes(read.Syntax);
     }
 
     /// <summary><c>Build(page, withBody: false)</c>, where the payload moves only under <c>if (withBody)</c>.</summary>

@@ -6,11 +6,17 @@ using MemTrace.Analyzers.Holders.Solving;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Tells the objects of a class apart. A holder is a field, so all of them seem to have the payload.</summary>
-internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, HashSet<Node> cachedObjects)
+internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, Solver solver)
 {
     private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
 
-    public StoreVerdict? DoubtAbout(Chain chain) => AboutWrittenObject(chain) ?? AboutReadObject(chain);
+    public StoreVerdict? DoubtAbout(Chain chain) => AboutLinkedObject(chain) ?? AboutWrittenObject(chain) ?? AboutReadObject(chain);
+
+    /// <summary>What an entry refers to can be a part of its cache, such as a pool. It can also be a service that outlives the entry.</summary>
+    private StoreVerdict? AboutLinkedObject(Chain chain) =>
+        solver.LinksCachedObjects(chain.Arrival.Step)
+            ? new(HolderState.Undecided, "its object may be a part of the cache") { ProvenanceOfReads = null }
+            : null;
 
     /// <summary><c>target.Items.Add(source.Items[0])</c> takes no memory outside the cache if the target is cached too.</summary>
     private StoreVerdict? AboutWrittenObject(Chain chain)
@@ -22,7 +28,7 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, Ha
             .ToList();
         var staysInEntries =
             accesses is [{ Role: LinkRole.Move }, .., { Role: LinkRole.Origin }]
-            && accesses.TrueForAll(access => cachedObjects.Contains(access.Step.Edge!.From));
+            && accesses.TrueForAll(access => solver.CachedObjects.Contains(access.Step.Edge!.From));
 
         // As with any part of a cache, the reads are followed from the lender's calls.
         return staysInEntries

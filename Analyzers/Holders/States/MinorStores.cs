@@ -66,7 +66,7 @@ internal sealed class MinorStores(
                     && wait.Arrival.Step.Node.Sink!.AwaitedCalls.Exists(call => call.Syntax == count.Syntax)
                 )
             select count.Syntax;
-        return wait.Store.Function.AnyOfPlaces(subtractions).AlwaysPrecedes(wait.Store.Syntax);
+        return wait.Store.Function.PathSearchFor(subtractions).AlwaysPrecedes(wait.Store.Syntax);
     }
 
     /// <summary><c>await peer.WriteAsync(page.Data);</c> keeps the page alive for as long as the peer likes.</summary>

@@ -166,7 +166,7 @@ internal sealed class StoreDoubts(
         var waits = chain.Frames.Any(frame =>
             ended.Exists(count => count.Function == frame.Function)
             && frame
-                .Function.AnyOfPlaces(WaitsBeside(frame), test => test.Syntax == frame.Syntax ? true : null)
+                .Function.PathSearchFor(WaitsBeside(frame), test => test.Syntax == frame.Syntax ? true : null)
                 .AlwaysFollows(frame.Syntax)
         );
         if (chain.Arrival.Field is not { } field)

@@ -63,7 +63,7 @@ internal sealed class CountPaths(FlowGraph graph, CountTable table, StoreIndex s
 
         var isPresent = Comparisons.Present(function.Code, value => present.Contains(ExpressionReader.SymbolOf(value)));
         var entry = chain.Links.LastOrDefault(link => SymbolFacts.Same(link.Call?.Method, function.Symbol))?.Call;
-        return function.AnyOfPlaces(places, test => entry?.FlagAt(test) ?? isPresent(test)) with
+        return function.PathSearchFor(places, test => entry?.FlagAt(test) ?? isPresent(test)) with
         {
             Excuses = test => EndsCountingLoop(test) || AsksWhetherStored(test),
         };

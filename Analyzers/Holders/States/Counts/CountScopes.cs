@@ -43,7 +43,7 @@ internal static class CountScopes
             .Select(end => end.Syntax)
             .ToList();
         return ends.Exists(IsUsing)
-            || start.Function.AnyOfPlaces(ends, Presumption(start.Function, start.Syntax)).AlwaysFollows(start.Syntax);
+            || start.Function.PathSearchFor(ends, Presumption(start.Function, start.Syntax)).AlwaysFollows(start.Syntax);
     }
 
     /// <summary>Whether a call makes one of some counts, given that the trace exists and the amount is not zero.</summary>
@@ -55,7 +55,7 @@ internal static class CountScopes
         );
         return counts.Exists(count => !count.Function.IsIn(helper))
             || helper
-                .AnyOfPlaces(counts.Select(count => count.Syntax), test => call.FlagAt(test) ?? isPresent(test))
+                .PathSearchFor(counts.Select(count => count.Syntax), test => call.FlagAt(test) ?? isPresent(test))
                 .AlwaysRuns();
     }
 
@@ -111,13 +111,13 @@ internal static class CountScopes
         );
         var own = later.FindAll(end =>
             !function
-                .AnyOfPlaces(later.Select(other => other.Syntax).Where(other => other != end.Syntax))
+                .PathSearchFor(later.Select(other => other.Syntax).Where(other => other != end.Syntax))
                 .AlwaysPrecedes(end.Syntax)
         );
         List<SyntaxNode> places = [.. disposals.Union(own.Select(end => end.Syntax))];
         var alwaysEnds =
             places.Exists(IsUsing)
-            || areCertain(function.AnyOfPlaces(places, Presumption(function, start.Syntax, SuccessOf(start))));
+            || areCertain(function.PathSearchFor(places, Presumption(function, start.Syntax, SuccessOf(start))));
         if (!alwaysEnds)
             return start;
 

@@ -73,7 +73,7 @@ internal static class CountTiming
             let calls = frame
                 .Function.Calls.Where(call => call.Method.IsLibrary() && call.Method.HasTag("waits"))
                 .Select(call => call.Syntax)
-            where frame.Function.AnyOfPlaces(calls).AlwaysFollows(frame.Syntax)
+            where frame.Function.PathSearchFor(calls).AlwaysFollows(frame.Syntax)
             select calls.Last();
         return waits.Concat(chain.Store.Function.DisposalsOf(chain.Store.Syntax)).FirstOrDefault();
     }
@@ -106,7 +106,7 @@ internal static class CountTiming
         && !wait.Payload.IsCopy
         && (
             IsInsideTask(count.Syntax, wait)
-            || !count.Function.AnyOfPlaces([count.Syntax]).AlwaysPrecedes(wait.Store.Syntax)
+            || !count.Function.PathSearchFor([count.Syntax]).AlwaysPrecedes(wait.Store.Syntax)
         );
 
     /// <summary>A function that has returned the bytes has ended its own counts. An iterator that yields them has not.</summary>

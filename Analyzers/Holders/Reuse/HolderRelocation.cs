@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Reuse;
 
 /// <summary>Gives holders the syntax and symbols of a later snapshot, so that no rule or fix can tell them from new ones.</summary>
-internal sealed class HolderMove(Dictionary<SyntaxTree, BodyEdits> edits, SymbolMap symbols)
+internal sealed class HolderRelocation(Dictionary<SyntaxTree, BodyEdits> edits, SymbolMap symbols)
 {
     private readonly Dictionary<SyntaxNode, SyntaxNode> _nodes = [];
     private bool _hasLostPart;
