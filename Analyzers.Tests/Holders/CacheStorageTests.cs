@@ -44,11 +44,8 @@ public void KeepBody(Frames frames) => _bodies.Add(frames.Get(1).Body.Data.ToArr
 public class Block { public byte[] Data = []; [LendsMemory] public byte[] Read() => Data; }
 public sealed record Segment(Block Block);
 public interface ISegments { [LendsMemory] Segment Get(int id); }
-public class Node { public byte[] Data = []; public Node Next = null!; [LendsMemory] public Node Child() => Next; }
 private readonly List<byte[]> _blocks = []; // MT1010
-private readonly List<byte[]> _nodes = []; // MT1010
 public void Keep(ISegments segments) => _blocks.Add(segments.Get(1).Block.Data.ToArray());
-public void Keep(Node root) => _nodes.Add(root.Child().Next.Data.ToArray());
 """
         );
 

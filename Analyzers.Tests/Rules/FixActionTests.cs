@@ -10,12 +10,12 @@ namespace MemTrace.Analyzers.Tests.Rules;
 public sealed class FixActionTests
 {
     [Theory]
-    [InlineData("MT1001", "Report 'batch' to 'trace'")]
-    [InlineData("MT1002", "Report 'batch' to 'trace' on the path that misses it")]
-    [InlineData("MT1003", "Report all of 'batch'")]
-    [InlineData("MT1004", "Remove the duplicate report of 'batch'")]
-    [InlineData("MT1005", "Report 'batch' instead of a number", "Report 'batch' right after it is created")]
-    [InlineData("MT1006", "Report 'batch' before the 'await' or 'yield'")]
+    [InlineData("MT1001", "Count 'batch' in 'trace'")]
+    [InlineData("MT1002", "Count 'batch' in 'trace' on the path that misses it")]
+    [InlineData("MT1003", "Count all of 'batch'")]
+    [InlineData("MT1004", "Remove the duplicate count of 'batch'")]
+    [InlineData("MT1005", "Count 'batch' itself instead of a number", "Count 'batch' right after it is created")]
+    [InlineData("MT1006", "Count 'batch' before the 'await' or 'yield'")]
     [InlineData(
         "MT1010",
         "Count the bytes in '_queue' with a new field",
@@ -55,7 +55,7 @@ public sealed class FixActionTests
             """
         );
 
-        Assert.Equal(traces.Select(trace => $"Report 'lease' to '{trace}'"), actions.Select(action => action.Title));
+        Assert.Equal(traces.Select(trace => $"Count 'lease' in '{trace}'"), actions.Select(action => action.Title));
         Assert.Distinct(actions.Select(action => action.EquivalenceKey));
         foreach ((CodeAction action, string trace) in actions.Zip(traces))
         {
@@ -142,7 +142,7 @@ public sealed class FixActionTests
     )]
     [InlineData(
         "class C { void Run(Cache cache, Trace trace) { var batch = cache.Take(); trace.Add((short)batch.Count); } }",
-        "MT1005 would still be reported."
+        "MT1005 would remain."
     )]
     public async Task EditThatFailsItsCheck_ChangesNothingAndSaysWhy(string source, string reason)
     {

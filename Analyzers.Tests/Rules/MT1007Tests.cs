@@ -28,8 +28,8 @@ public sealed class MT1007Tests
             }
             """,
             [
-                "'entry' (from 'EntryCache.TryGetEntry') is kept without being reported: it is stored in '_last'. "
-                    + "Take a copy and report it, or keep only the numbers that you need.",
+                "'entry' (from 'EntryCache.TryGetEntry') is kept without being counted: it is stored in '_last'. "
+                    + "Keep a copy and count it, or keep only the key and read the cache again.",
             ]
         );
 
@@ -52,8 +52,8 @@ public sealed class MT1007Tests
             }
             """,
             [
-                "'page' (from 'IPages.First') is kept without being reported: it is returned from a member without [LendsMemory]. "
-                    + "Take a copy and report it, or keep only the numbers that you need.",
+                "'page' (from 'IPages.First') is not counted: it is returned from a member without [LendsMemory]. "
+                    + "Add [LendsMemory] to the member, so that all its callers are checked.",
             ],
             annotations: "LendsMemory ; IPages.First"
         );

@@ -26,8 +26,8 @@ public sealed class MT1008Tests
             }
             """,
             [
-                "'payload' (from 'ReadOnlyMemory.ToArray') is a copy of cached payload that is not reported. "
-                    + "Read the payload in place, or report the length of the copy.",
+                "'payload' (from 'EntryCache.TryGetEntry' through 'ReadOnlyMemory.ToArray') is a copy of cached payload that is not counted. "
+                    + "Read the payload in place, or count the length of the copy.",
             ]
         );
 }

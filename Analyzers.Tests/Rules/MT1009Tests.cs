@@ -25,8 +25,8 @@ public sealed class MT1009Tests
             }
             """,
             [
-                "'batch' (from 'Cache.Take') is reported by its byte count. "
-                    + "Report the copy itself, so that shared payload is counted once.",
+                "'batch' (from 'Cache.Take') is counted as a number. "
+                    + "Count the copy itself, so that shared payload is counted once.",
             ]
         );
 }

@@ -28,7 +28,7 @@ public sealed class MT2006Tests
             }
             """,
             [
-                "'batch' (from 'Cache.Take') is released from a different trace than it was reported to: it is added to '_reads' and subtracted from '_writes'. "
+                "'batch' (from 'Cache.Take') is released from a different trace than it was counted in: it is added to '_reads' and subtracted from '_writes'. "
                     + "Use the same trace for both.",
             ],
             annotations: "CountsMemory ; C._reads\nCountsMemory ; C._writes"

@@ -14,7 +14,7 @@ public sealed class MessageSubjectTests
     )]
     [InlineData(
         "var one = _ready.Dequeue(); var other = _ready.Dequeue(); one.Dispose();",
-        "'other' (from '_ready') is reported but not"
+        "'other' (from '_ready') is counted but not"
     )]
     [InlineData("_ready.Peek().Dispose(); _ready.Dequeue().Dispose();", "The copy in '_ready' is released twice")]
     public async Task ElementOfAField_IsNamedByItsVariable(string body, string start) =>
@@ -101,7 +101,7 @@ public sealed class MessageSubjectTests
     )]
     public async Task RentedArray_IsNotCalledReported(string members) =>
         Assert.All(await MessagesAsync(members), message =>
-            Assert.DoesNotContain("report", message, StringComparison.Ordinal)
+            Assert.DoesNotContain("count", message, StringComparison.Ordinal)
         );
 
     [Theory]

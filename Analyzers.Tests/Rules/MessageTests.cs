@@ -12,40 +12,40 @@ public sealed class MessageTests
     [Theory]
     [InlineData(
         "var batch = cache.Take();",
-        "'batch' (from 'Cache.Take') is never reported. Report the copy to the memory trace, or transfer its ownership."
+        "'batch' (from 'Cache.Take') is never counted. Count the copy in the memory trace, or transfer its ownership."
     )]
     [InlineData(
         "var batch = cache.TakeDangling();",
-        "The dangling bytes of 'batch' (from 'Cache.TakeDangling') are never reported. "
-            + "Report the copy to the memory trace, or transfer its ownership."
+        "The dangling bytes of 'batch' (from 'Cache.TakeDangling') are never counted. "
+            + "Count the copy in the memory trace, or transfer its ownership."
     )]
     [InlineData(
         "var batch = cache.Take(); if (flag) trace.Report(batch);",
-        "'batch' (from 'Cache.Take') is not reported when 'flag' is false. "
-            + "Report the copy on every path, for example right after it is made."
+        "'batch' (from 'Cache.Take') is not counted when 'flag' is false. "
+            + "Count the copy on every path, for example right after it is made."
     )]
     [InlineData(
         "var batch = cache.Take(); try { sink.Look(batch); trace.Report(batch); } catch (IOException) { }",
-        "'batch' (from 'Cache.Take') is not reported when 'sink.Look(batch)' throws. "
-            + "Report the copy on every path, for example right after it is made."
+        "'batch' (from 'Cache.Take') is not counted when 'sink.Look(batch)' throws. "
+            + "Count the copy on every path, for example right after it is made."
     )]
     [InlineData(
         "var lease = cache.RentReported(); if (flag) { lease.Dispose(); return; } try { sink.Look(lease); if (typeof(int).IsPublic) lease.Dispose(); } catch (IOException) { }",
-        "'lease' (from 'Cache.RentReported') is reported but not released when 'sink.Look(lease)' throws. "
+        "'lease' (from 'Cache.RentReported') is counted but not released when 'sink.Look(lease)' throws. "
             + "Release the copy on every path, or transfer its ownership."
     )]
     [InlineData(
         "var take = () => (cache.RentReported(), cache.RentReported()); var (first, second) = take(); first.Dispose();",
-        "'second' (from 'Cache.RentReported') is reported but not released. "
+        "'second' (from 'Cache.RentReported') is counted but not released. "
             + "Release the copy on every path, or transfer its ownership."
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Add(batch.DanglingBytes);",
-        "'batch' (from 'Cache.Take') is reported only in part, without its non-dangling bytes. Report the whole copy."
+        "'batch' (from 'Cache.Take') is counted only in part, without its non-dangling bytes. Count the whole copy."
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Report(batch); trace.Report(batch);",
-        "'batch' (from 'Cache.Take') is reported twice. Remove one of the reports."
+        "'batch' (from 'Cache.Take') is counted twice. Count it only once."
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Add(batch.Count);",
@@ -54,11 +54,11 @@ public sealed class MessageTests
     )]
     [InlineData(
         "var batch = cache.Take(); await Task.Yield(); trace.Report(batch);",
-        "'batch' (from 'Cache.Take') is held across an await or yield before the report. Report the copy first."
+        "'batch' (from 'Cache.Take') is held across an await or yield before it is counted. Count the copy first."
     )]
     [InlineData(
         "var lease = cache.RentReported();",
-        "'lease' (from 'Cache.RentReported') is reported but not released. "
+        "'lease' (from 'Cache.RentReported') is counted but not released. "
             + "Release the copy on every path, or transfer its ownership."
     )]
     [InlineData(
@@ -67,8 +67,8 @@ public sealed class MessageTests
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Subtract(batch.TotalBytes); trace.Add(batch.TotalBytes);",
-        "'batch' (from 'Cache.Take') is released without having been reported. "
-            + "Report the copy first, or do not release it on this path."
+        "'batch' (from 'Cache.Take') is released without having been counted. "
+            + "Count the copy first, or do not release it on this path."
     )]
     [InlineData(
         "var lease = cache.RentReported(); lease.Dispose(); sink.Look(lease);",
@@ -99,36 +99,36 @@ public sealed class MessageTests
     )]
     [InlineData(
         "[OwnsMemory] private Batch _batch = cache.Take(); public void Dispose() { }",
-        "'_batch' does not keep its memory contract: it is not reported on every path of 'Dispose'. "
+        "'_batch' does not keep its memory contract: it is not counted on every path of 'Dispose'. "
             + "Do what the contract promises on every path, or change the contract."
     )]
     [InlineData(
         "[OwnsMemory] private Batch? _batch; public void Load() => _batch = cache.Take(); "
             + "public void Dispose() { if (_batch is not null) trace.Report(_batch); }",
-        "The copy in '_batch' is never reported. Report the copy to the memory trace, or transfer its ownership."
+        "The copy in '_batch' is never counted. Count the copy in the memory trace, or transfer its ownership."
     )]
     [InlineData(
         "public void Charge(Batch batch) => trace.Report(batch);",
-        "Parameter 'batch' is reported but lacks [ReportsMemory]. "
-            + "Add the attribute so that callers do not report it again."
+        "Parameter 'batch' is counted but lacks [ReportsMemory]. "
+            + "Add the attribute so that callers do not count it again."
     )]
     [InlineData(
         "[OwnsMemory(MemoryPortion.None)] private readonly Channel<Lease> _held = Channel.CreateBounded<Lease>(1); "
             + "public bool Offer() { var lease = cache.RentReported(); return _held.Writer.TryWrite(lease); } "
             + "public void Dispose() { while (_held.Reader.TryRead(out var held)) held.Dispose(); }",
-        "'lease' (from 'Cache.RentReported') is reported but not released when '_held.Writer.TryWrite(lease)' returns false. "
+        "'lease' (from 'Cache.RentReported') is counted but not released when '_held.Writer.TryWrite(lease)' returns false. "
             + "Release the copy on every path, or transfer its ownership."
     )]
     [InlineData(
         "public sealed class Pump(Cache cache, List<Lease> held) { public void Load() => held.Add(cache.RentReported()); }",
-        "'cache.RentReported()' (from 'Cache.RentReported') is reported but not released: it is stored in 'held', "
+        "'cache.RentReported()' (from 'Cache.RentReported') is counted but not released: it is stored in 'held', "
             + "which does not own it. Add [OwnsMemory(MemoryPortion.None)] to 'held', which must then release the copy."
     )]
     [InlineData(
         "private Lease? _lease; public void Load() { _lease?.Dispose(); _lease = cache.RentReported(); } "
             + "public void Dispose() { if (Sink.Flag()) _lease?.Dispose(); }",
         "'_lease' does not keep its memory contract: it is not released on every path of 'Dispose'. The field owns its "
-            + "content, because its class reports or releases it. Do that on every path when the object's life ends."
+            + "content, because its class counts or releases it. Do that on every path when the object's life ends."
     )]
     [InlineData(
         "private Lease? _last; public void Load() { using var lease = cache.RentReported(); _last = lease; } "
@@ -138,8 +138,8 @@ public sealed class MessageTests
     )]
     [InlineData(
         "private Batch? Last { get; set => field = value; } public void Load() => Last = cache.Take();",
-        "'cache.Take()' (from 'Cache.Take') is never reported: it is stored in 'Store.Last', which does not own it. "
-            + "Add [OwnsMemory] to 'Last', or report the copy here."
+        "'cache.Take()' (from 'Cache.Take') is never counted: it is stored in 'Store.Last', which does not own it. "
+            + "Add [OwnsMemory] to 'Last', or count the copy here."
     )]
     public async Task FaultInAClass_NamesTheMemberTheFaultAndTheRemedy(string members, string message) =>
         Assert.Equal(message, (await FindAsync(members)).GetMessage(CultureInfo.InvariantCulture));

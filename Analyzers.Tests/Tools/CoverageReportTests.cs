@@ -28,7 +28,7 @@ public sealed class CoverageReportTests
                 """
             ),
             "P: 2 clean, 1 faulty, 1 undecided",
-            "  /P.cs(10,29): faulty MT1001: 'cache.Take()' (from 'Cache.Take') is never reported.",
+            "  /P.cs(10,29): faulty MT1001: 'cache.Take()' (from 'Cache.Take') is never counted.",
             "  /P.cs(5,21): undecided MT5001: 'batch' (from 'Cache.Take') could not be checked: "
         );
 

@@ -33,7 +33,7 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Contains("= Acquire", text);
         Assert.Contains("(line 5) ends clean: line 6 False", text);
         Assert.Contains("(line 5) ends open: line 6 True, line 7 Leave", text);
-        Assert.Contains("is Unreported at line 5: line 6 True", text);
+        Assert.Contains("is Uncounted at line 5: line 6 True", text);
         Assert.Contains("Verdicts:\n  NotReportedOnEveryPath at line 5", text);
         Assert.Contains("Findings:\n  line 5: MT1002: '", text);
     }
@@ -63,7 +63,7 @@ public sealed class ExplainCommandTests : IDisposable
 
         Assert.Contains("Explorations:\n  First look: slices, summaries", text);
         Assert.Contains("line 9: 'Reader.Count' is followed", text);
-        Assert.Contains("not shown here:\n  line 7: 'copy' is not reported", text);
+        Assert.Contains("not shown here:\n  line 7: 'copy' is not counted", text);
         Assert.Contains("Why it is not shown here: all callers are known", text);
     }
 

@@ -11,33 +11,33 @@ internal static class Descriptors
 {
     public static readonly DiagnosticDescriptor MT1001NeverReported = Create(
         "MT1001", RuleCategory.Reporting, "Copied bytes are never reported",
-        "{0} never reported{1}. {2}.",
-        "A copy from a [TracksMemory] member uses memory that the cache does not count. Until the copy is reported, the trace shows less memory than the process uses.");
+        "{0} never counted{1}. {2}.",
+        "A copy from a [TracksMemory] member uses memory that the cache does not count. Until the copy is counted, the trace shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT1002NotReportedOnEveryPath = Create(
         "MT1002", RuleCategory.Reporting, "Copied bytes are not reported on every path",
-        "{0} not reported{1}. {2}.",
-        "Some paths report the copy, but at least one does not. The trace shows too little memory whenever the program takes that path.");
+        "{0} not counted{1}. {2}.",
+        "Some paths count the copy, but at least one does not. The trace shows too little memory whenever the program takes that path.");
 
     public static readonly DiagnosticDescriptor MT1003PartlyReported = Create(
         "MT1003", RuleCategory.Reporting, "Only part of the copied bytes is reported",
-        "{0} reported only in part{1}{2}. Report the whole copy.",
-        "The report covers only one portion of the copy, or only some of its entries. The other bytes are missing from the trace.");
+        "{0} counted only in part{1}{2}. Count the whole copy.",
+        "The count covers only one portion of the copy, or only some of its entries. The other bytes are missing from the trace.");
 
     public static readonly DiagnosticDescriptor MT1004ReportedTwice = Create(
         "MT1004", RuleCategory.Reporting, "Copied bytes are reported twice",
-        "{0} reported twice{1}. Remove one of the reports.",
+        "{0} counted twice{1}. Count it only once.",
         "The same bytes are added to the trace twice. The trace shows memory that does not exist, which causes needless eviction and rejected writes.");
 
     public static readonly DiagnosticDescriptor MT1005WrongAmount = Create(
         "MT1005", RuleCategory.Reporting, "Reported amount is not the copy's bytes",
         "The amount is not the {0}{1}. {2}.",
-        "The number that is reported or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
+        "The number that is counted or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
 
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
         "MT1006", RuleCategory.Reporting, "Copy is held across an await or yield before it is reported",
-        "{0} held across an await or yield before the report{1}. Report the copy first.",
-        "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never reports it.",
+        "{0} held across an await or yield before it is counted{1}. Count the copy first.",
+        "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never counts it.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
@@ -47,13 +47,13 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1008PayloadCopied = Create(
         "MT1008", RuleCategory.Reporting, "Cached payload is copied without being reported",
-        "{0} a copy of cached payload that is not reported{1}. Read the payload in place, or report the length of the copy.",
+        "{0} a copy of cached payload that is not counted{1}. Read the payload in place, or count the length of the copy.",
         "The copy is not kept, but the trace misses its bytes while the method runs. That matters for large entries and for many concurrent calls.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT1009ReportedAsNumber = Create(
         "MT1009", RuleCategory.Reporting, "Report the copy instead of its byte count",
-        "{0} reported by its byte count{1}. Report the copy itself, so that shared payload is counted once.",
+        "{0} counted as a number{1}. Count the copy itself, so that shared payload is counted once.",
         "The byte count of a copy includes payload that the cache counts too. A trace that gets the copy itself counts that payload once.",
         DiagnosticSeverity.Info);
 
@@ -70,12 +70,12 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
         "MT2001", RuleCategory.Releasing, "Reported bytes are not released on every path",
         "{0} not released{1}. {2}.",
-        "Reported bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path. A rented buffer that is not returned is lost to its pool.");
+        "Counted bytes stay in the trace until they are released. If a path does not release them, the trace grows each time the program takes that path. A rented buffer that is not returned is lost to its pool.");
 
     public static readonly DiagnosticDescriptor MT2002NotReleasedOnException = Create(
         "MT2002", RuleCategory.Releasing, "Reported bytes are not released when an exception leaves",
         "{0} not released when an exception is thrown{1}. {2}.",
-        "An exception between the report and the release leaves the bytes in the trace, or a rented buffer out of its pool. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
+        "An exception between the count and the release leaves the bytes in the trace, or a rented buffer out of its pool. An await or a delegate call may throw one, and so may any call if the option memtrace.exceptions is 'all'.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT2003ReleasedTwice = Create(
@@ -85,7 +85,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT2004ReleasedUnreported = Create(
         "MT2004", RuleCategory.Releasing, "Bytes are released that were not reported",
-        "{0} released without having been reported{1}. Report the copy first, or do not release it on this path.",
+        "{0} released without having been counted{1}. Count the copy first, or do not release it on this path.",
         "Bytes that were never added are subtracted. The trace then shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT2005UsedAfterRelease = Create(
@@ -95,7 +95,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT2006WrongTrace = Create(
         "MT2006", RuleCategory.Releasing, "Bytes are released from a different trace than they were reported to",
-        "{0} released from a different trace than it was reported to{1}. Use the same trace for both.",
+        "{0} released from a different trace than it was counted in{1}. Use the same trace for both.",
         "One trace keeps bytes that no longer exist, and the other loses bytes that it never had.");
 
     public static readonly DiagnosticDescriptor MT2007SecondDisposal = Create(
@@ -112,12 +112,12 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT3001UnmarkedHandOut = Create(
         "MT3001", RuleCategory.Contracts, "Member returns a copy but lacks [TracksMemory]",
         "{0} returns a {1} but lacks [TracksMemory]{2}. Add the attribute so that callers are checked{3}.",
-        "Callers of a member without [TracksMemory] are not told that they must report and release its result.");
+        "Callers of a member without [TracksMemory] are not told that they must count and release its result.");
 
     public static readonly DiagnosticDescriptor MT3002ContractChanged = Create(
         "MT3002", RuleCategory.Contracts, "Override or implementation changes a memory contract",
         "{0} changes the memory contract of {1}: {2}. Give both members the same attributes.",
-        "A call is checked against the contract of the receiver's static type. If an override or implementation has another contract, a copy can be reported twice or not at all.");
+        "A call is checked against the contract of the receiver's static type. If an override or implementation has another contract, a copy can be counted twice or not at all.");
 
     public static readonly DiagnosticDescriptor MT3003AttributeDoesNotApply = Create(
         "MT3003", RuleCategory.Contracts, "Memory attribute does not apply here",
@@ -127,12 +127,12 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT3004ContractNotKept = Create(
         "MT3004", RuleCategory.Contracts, "Member does not keep its memory contract",
         "{0} does not keep its memory contract{1}. {2}.",
-        "Callers rely on a member's attributes. An owner that does not report or release what it was given leaves the trace wrong.");
+        "Callers rely on a member's attributes. An owner that does not count or release what it was given leaves the trace wrong.");
 
     public static readonly DiagnosticDescriptor MT3005UnmentionedReport = Create(
         "MT3005", RuleCategory.Contracts, "Member reports a parameter that its contract does not mention",
-        "Parameter {0} is reported but lacks [ReportsMemory]{1}. Add the attribute so that callers do not report it again{2}.",
-        "Callers cannot see that the member reports its argument, so they must report it too. The bytes are then counted twice.");
+        "Parameter {0} is counted but lacks [ReportsMemory]{1}. Add the attribute so that callers do not count it again{2}.",
+        "Callers cannot see that the member counts its argument, so they must count it too. The bytes are then counted twice.");
 
     public static readonly DiagnosticDescriptor MT4001UnreadableAnnotation = Create(
         "MT4001", RuleCategory.Configuration, "Annotation line cannot be read",
@@ -154,7 +154,7 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT5001CouldNotBeChecked = Create(
         "MT5001", RuleCategory.Undecided, "Copy could not be checked",
         "{0} could not be checked{1}. {2}.",
-        "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing report or release would not be found.",
+        "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing count or release would not be found.",
         DiagnosticSeverity.Info);
 
     public static DiagnosticDescriptor AsWarning(DiagnosticDescriptor rule) =>

@@ -41,6 +41,9 @@ internal sealed record Finding(
 
     public SubjectKind SubjectKind { get; init; }
 
+    /// <summary>For copied payload, the member that has lent the bytes, such as <c>Cache.Get</c>.</summary>
+    public string? CopiedFrom { get; init; }
+
     /// <summary>What lets the check succeed, if the copy is undecided.</summary>
     public Remedy Remedy { get; init; }
 

@@ -43,6 +43,7 @@ internal static class FindingBuilder
             Kept = PlaceOf(example?.Copy.Kept),
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),
+            CopiedFrom = example?.Copy.CopiedFrom,
             IsPlain = example?.Copy.Layout is CopyLayout { IsPlain: true },
             IsAtRemoval = example?.Copy.RemovedAt == site,
             ProjectWithoutAttributes =
@@ -125,7 +126,7 @@ internal static class FindingBuilder
             { Example.Kind: ViolationKind.NotDeclined } => finding with
             {
                 Location = acquisition!.Location,
-                Reason = ": it is reported, released or transferred although the result says that it is not",
+                Reason = ": it is counted, released or transferred although the result says that it is not",
             },
             _ => finding,
         };

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
@@ -8,37 +9,40 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The words that complete a rule's message: the copy, its portion, where it came from, and why.</summary>
 internal static class FindingMessage
 {
-    private const string IsKept = " is kept without being reported";
+    private const string IsKept = " is kept without being counted";
+    private const string CountLength = "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use";
 
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Missing(finding), Reason(finding)],
         FindingKind.WrongAmount when finding.SubjectKind == SubjectKind.Resized =>
-            ["number of bytes in " + Copy(finding), ": its size changes here, after it was reported", "Report the difference, or report the copy after the change"],
+            ["number of bytes in " + Copy(finding), ": its size changes here, after it was counted", "Count the difference, or count the copy after the change"],
         FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding), "Use the copy itself or its current byte count"],
         FindingKind.NeverReported when finding.IsPlain =>
-            Loss(finding, CopyWithVerb(finding), "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use"),
+            Loss(finding, CopyWithVerb(finding), CountLength),
         FindingKind.NotReleasedOnEveryPath when finding is { IsAtRemoval: true, SubjectKind: SubjectKind.Copy } => Loss(
             finding,
-            Copy(finding) + " is reported but",
+            Copy(finding) + " is counted but",
             $"It is replaced or removed here, so {(finding.IsPlain ? "subtract its length" : "release it")} first"),
         FindingKind.NotReleasedOnEveryPath when finding.IsPlain =>
-            Loss(finding, Copy(finding) + " is reported but", "Subtract the amount that was added, on every path"),
-        FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), "Report the copy to the memory trace, or transfer its ownership"),
-        FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), "Report the copy on every path, for example right after it is made"),
+            Loss(finding, Copy(finding) + " is counted but", "Subtract the amount that was added, on every path"),
+        FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), "Count the copy in the memory trace, or transfer its ownership"),
+        FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), "Count the copy on every path, for example right after it is made"),
         FindingKind.NotReleasedOnEveryPath => Loss(
             finding,
-            Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is reported but"),
+            Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is counted but"),
             $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")} on every path, or transfer its ownership"),
         FindingKind.NotReleasedOnException when finding.SubjectKind == SubjectKind.Counter =>
             [$"The bytes in {Quoted(finding.Subject)} are", Reason(finding), "Correct the counter in a 'catch' or 'finally' block"],
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), $"Release the {Noun(finding)} with 'using' or in a 'finally' block"],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {
-            SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), "Take a copy and report it, or keep only the numbers that you need"],
-            SubjectKind.Payload => [Copy(finding) + IsKept, Reason(finding), "Report its length, and release it after its last use"],
-            SubjectKind.Buffer => ["A view of " + Copy(finding, inSentence: true) + " outlives the release of that buffer", Reason(finding), "Copy the bytes, or hand on the buffer with the view"],
+            SubjectKind.Borrow when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddLends)],
+            SubjectKind.Payload when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddTracks)],
+            SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), Remedies.For(Remedy.CopyBorrow)],
+            SubjectKind.Payload => [Copy(finding) + IsKept, Reason(finding), CountLength],
+            SubjectKind.Buffer => ["A view of " + Copy(finding, inSentence: true) + " outlives the release of that buffer", Reason(finding), "Copy the bytes, or transfer the buffer with the view"],
             _ => ["A borrow from " + Copy(finding, inSentence: true) + IsKept, Reason(finding) + ", and the copy is released", "Keep the copy itself for as long as its entries are used"],
         },
         FindingKind.ReleasedTwice
@@ -49,7 +53,7 @@ internal static class FindingMessage
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
         FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
         FindingKind.ContractNotKept => [Quoted(finding.Subject), Reason(finding), finding.IsInferredOwner
-            ? $"The field owns its content, because its class {(finding.SubjectKind == SubjectKind.Buffer ? "" : "reports or ")}releases it. Do that on every path when the object's life ends"
+            ? $"The field owns its content, because its class {(finding.SubjectKind == SubjectKind.Buffer ? "" : "counts or ")}releases it. Do that on every path when the object's life ends"
             : "Do what the contract promises on every path, or change the contract"],
         _ => [CopyWithVerb(finding), Reason(finding)],
     };
@@ -59,7 +63,7 @@ internal static class FindingMessage
         // The keeper may still use the copy, so a release at this place would be bad advice.
         var (portion, alternative) = finding.Kind == FindingKind.NotReleasedOnEveryPath
             ? (MemoryPortion.None, $"which must then release the {Noun(finding)}")
-            : (finding.Portion, $"or report the {Noun(finding)} here");
+            : (finding.Portion, $"or count the {Noun(finding)} here");
         var attribute = portion == MemoryPortion.All ? "[OwnsMemory]" : $"[OwnsMemory(MemoryPortion.{portion})]";
         var place = finding.Keeper switch
         {
@@ -90,10 +94,18 @@ internal static class FindingMessage
             return article + " " + Noun(finding) + " in " + Quoted(finding.Subject);
         if (finding.Subject.Length != 0)
             return Quoted(finding.Subject) + From(finding);
-        return article + " copy" + (finding.Origin.Length == 0 ? "" : " from " + Quoted(finding.Origin));
+        return article + " copy" + (Source(finding) is { } source ? " " + source : "");
     }
 
-    private static string From(Finding finding) => finding.Origin.Length == 0 ? "" : " (from " + Quoted(finding.Origin) + ")";
+    private static string From(Finding finding) => Source(finding) is { } source ? $" ({source})" : "";
+
+    private static string? Source(Finding finding) => finding switch
+    {
+        { CopiedFrom: { } cache, Origin: "" } => $"from {Quoted(cache)}",
+        { CopiedFrom: { } cache } => $"from {Quoted(cache)} through {Quoted(finding.Origin)}",
+        { Origin: "" } => null,
+        _ => $"from {Quoted(finding.Origin)}",
+    };
 
     private static string Missing(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
         ? ", without its " + Bytes(finding.Portion) + (finding.Reason.StartsWith("when", StringComparison.Ordinal) ? "," : "")

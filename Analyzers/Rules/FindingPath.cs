@@ -18,7 +18,7 @@ internal static class FindingPath
     public static IEnumerable<PathStep> Of(Verdict verdict, Location shown)
     {
         if (verdict.Report is SourceSite report)
-            yield return new(PathStepKind.Report, report.Location, "it is reported here");
+            yield return new(PathStepKind.Report, report.Location, "it is counted here");
         if (verdict.Origin is not { Site: SourceSite start } origin)
             yield break;
         yield return new(

@@ -68,7 +68,7 @@ internal static class PathWords
             return "its ownership is transferred here";
 
         // Work that goes on in the background is found at the release, which is then not recorded yet.
-        return !isAfterRelease ? "it is already reported here"
+        return !isAfterRelease ? "it is already counted here"
             : copy.LaterUse is null ? "it is released here"
             : null;
     }
@@ -80,9 +80,9 @@ internal static class PathWords
             _ when verdict.Kind == FindingKind.ReleasedBySecondDisposal => "a second disposal releases it again",
             _ when example.StaysInOwner => "its owner still holds it after this",
             ViolationKind.BorrowKept => example.Reason,
-            ViolationKind.ReportedTwice => "this leads to a second report",
+            ViolationKind.ReportedTwice => "this counts it a second time",
             ViolationKind.ReleasedTwice => "this leads to a second release",
-            ViolationKind.ReleasedUnreported => "it is released here, without a report",
+            ViolationKind.ReleasedUnreported => "it is released here, but was not counted",
             ViolationKind.UsedAfterRelease => "it is used here",
             ViolationKind.NotDisposed => "it is still held after the disposal",
             ViolationKind.WrongTrace => "it is released from another trace here",

@@ -40,14 +40,14 @@ internal static class Remedies
             Remedy.TestOnce =>
                 "Test the condition once, keep the result in a local variable, and use that wherever the copy is handled",
             Remedy.TakeElement =>
-                "Take the copy out of the collection into a local variable, and report and release that variable",
-            Remedy.UseVariable => "Report and release the copy through the variable that first holds it",
+                "Take the copy out of the collection into a local variable, and count and release that variable",
+            Remedy.UseVariable => "Count and release the copy through the variable that first holds it",
             Remedy.LookUpKey => "Look the key up directly before the insertion, and subtract the element that is there",
             Remedy.HandleRefusal => "Test the result of the write, and release the copy if it is refused",
             Remedy.DrainChannel => "Complete the channel in Dispose, and release the elements that are left",
             Remedy.CountInCallee => "Count the copy in the implementation that keeps it",
             Remedy.ChangeBoth => "Subtract each element where it leaves, and add each one where it enters",
-            Remedy.CopyBorrow => "Store a copy that you report, or keep only the numbers that you need",
+            Remedy.CopyBorrow => "Keep a copy and count it, or keep only the key and read the cache again",
             Remedy.SplitCollection => "Keep the elements that are not counted in a collection of their own",
             _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
         };

@@ -109,7 +109,7 @@ internal sealed class FixSite
     {
         if (Candidate!.Proposal.MayTakeSeveral && _steps + 1 < MaximumSteps && HasOtherPath(left))
             _firstStep ??= Candidate with { IsStep = true };
-        Reject($"{left.Id} would still be reported.");
+        Reject($"{left.Id} would remain.");
     }
 
     /// <summary>Continues in the edited document, with what is left of the finding there.</summary>

@@ -109,7 +109,9 @@ internal static class DisposeMethod
             from file in fault.Source.Model.Compilation.SyntaxTrees
             where Mentions.TokensOf(file, type.Name) is not []
             let model = fault.Source.Model.Compilation.GetSemanticModel(file)
-            from creation in file.GetRoot(fault.CancellationToken).DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
+            from creation in file.GetRoot(fault.CancellationToken)
+                .DescendantNodes()
+                .OfType<BaseObjectCreationExpressionSyntax>()
             select model.GetTypeInfo(creation, fault.CancellationToken).Type
         ).Any(created => SymbolFacts.Same(created, type));
 }

@@ -30,7 +30,7 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 
     private static IEnumerable<FixProposal> ReleaseProposals(Fault fault)
     {
-        yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
+        yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
         yield return new FixProposal("Release the copy before it is replaced or removed", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
         foreach (var proposal in ChangeCount.Proposals(fault, account => new Pairing(fault, account).Stores.Any(store => store.Name == fault.Local)))
             yield return proposal;

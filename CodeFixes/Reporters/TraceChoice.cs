@@ -25,11 +25,11 @@ internal sealed class TraceChoice(TraceName? chosen = null)
         var probe = new TraceChoice();
         _ = edits(fault.With(probe)).FirstOrDefault();
         if (probe._found.Count == 0)
-            yield return new FixProposal($"Report {fault.CopyName}{suffix}", key, edits(fault));
+            yield return new FixProposal($"Count {fault.CopyName}{suffix}", key, edits(fault));
         var preferred = probe._found.Count == 0 ? null : TracePreference.Among(fault, probe._found);
         foreach (var trace in probe._found.OrderByDescending(trace => trace == preferred))
         {
-            var title = $"Report {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" to '{trace.Text}'")}{suffix}";
+            var title = $"Count {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" in '{trace.Text}'")}{suffix}";
             var proposal = new FixProposal(title, key, edits(fault.With(new TraceChoice(trace))));
             yield return trace == preferred ? proposal : proposal.ForTrace(trace.Text);
         }

@@ -20,7 +20,7 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
         // One report right after the copy is made reads best, and holds when an exception leaves.
-        yield return new FixProposal($"Report {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once)) { MayNeedRelease = true };
+        yield return new FixProposal($"Count {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once)) { MayNeedRelease = true };
         foreach (var proposal in ScopedCount.Proposals(fault))
             yield return proposal;
         yield return new FixProposal($"Add the size of {fault.CopyName} right after it is created", "MemTrace.MT1002.Earlier", EarlierCount.Edits(fault));

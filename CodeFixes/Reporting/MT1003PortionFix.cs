@@ -13,11 +13,11 @@ public sealed class MT1003PortionFix() : MemTraceFix("MT1003")
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
         yield return new FixProposal(
-            $"Report all of {fault.CopyName}", "MemTrace.MT1003.Whole", WholeReport.Edits(fault).Concat(ReportMoves.OnceAfterAcquisition(fault))) { MayTakeSeveral = true, MayNeedRelease = true };
+            $"Count all of {fault.CopyName}", "MemTrace.MT1003.Whole", WholeReport.Edits(fault).Concat(ReportMoves.OnceAfterAcquisition(fault))) { MayTakeSeveral = true, MayNeedRelease = true };
         // Of a sum over some of the entries nobody knows what is missing.
         if (fault.Portion == MemoryPortion.All || fault.IsAlsoReportedTwice || !WholeReport.AllowsPortion(fault))
             yield break;
         yield return new FixProposal(
-            $"Also report the rest of {fault.CopyName}", "MemTrace.MT1003.Missing", WholeReport.MissingPortion(fault).Concat(MissingPath.Edits(fault)).Concat(ReportWriter.ReportAfterAcquisition(fault)));
+            $"Also count the rest of {fault.CopyName}", "MemTrace.MT1003.Missing", WholeReport.MissingPortion(fault).Concat(MissingPath.Edits(fault)).Concat(ReportWriter.ReportAfterAcquisition(fault)));
     }
 }

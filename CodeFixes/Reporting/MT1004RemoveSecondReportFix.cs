@@ -15,7 +15,7 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal($"Remove the duplicate report of {fault.CopyName}", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
+        yield return new FixProposal($"Remove the duplicate count of {fault.CopyName}", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
     }
 
     private static IEnumerable<SourceEdit> Removals(Fault fault)

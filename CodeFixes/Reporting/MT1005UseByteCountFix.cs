@@ -24,7 +24,7 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         // An amount that keeps a total as well, `trace.Add(Interlocked.Add(ref _total, bytes))`, cannot just be replaced.
         if (fault.Node.DescendantNodesAndSelf().Any(node => node is ArgumentSyntax { RefKindKeyword.Text: "ref" } or AssignmentExpressionSyntax { Parent: not ExpressionStatementSyntax and not LambdaExpressionSyntax }))
             yield break;
-        yield return new FixProposal($"Report {fault.CopyName} instead of a number", "MemTrace.MT1005.Copy", WholeReport.ByCopy(fault)) { MayNeedRelease = true };
+        yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", "MemTrace.MT1005.Copy", WholeReport.ByCopy(fault)) { MayNeedRelease = true };
         var allowsBytes = WholeReport.AllowsBytes(fault);
         if (allowsBytes)
             yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));
@@ -37,7 +37,7 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
             yield return new FixProposal("Make the conversion 'checked'", "MemTrace.MT1005.Checked", Checks(fault)) { NeedsReview = true };
         // Of a copy that nobody releases, either, the byte count alone would be the next finding.
         if (fault.HasReleaseHalf)
-            yield return new FixProposal($"Report {fault.CopyName} right after it is created", "MemTrace.MT1005.Once", ReportMoves.OnceAfterAcquisition(fault));
+            yield return new FixProposal($"Count {fault.CopyName} right after it is created", "MemTrace.MT1005.Once", ReportMoves.OnceAfterAcquisition(fault));
     }
 
     /// <summary>Conversions to narrower numbers, each of them checked.</summary>

@@ -11,6 +11,6 @@ public sealed class MT1006ReportBeforeSuspensionFix() : MemTraceFix("MT1006")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal($"Report {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault));
+        yield return new FixProposal($"Count {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault));
     }
 }

@@ -15,7 +15,14 @@ public sealed class MT1009ReportCopyFix() : MemTraceFix("MT1009")
     private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
         MayBeSubtractedElsewhere(fault)
             ? []
-            : [new($"Report {fault.CopyName} instead of a number", "MemTrace.MT1009.Copy", WholeReport.ByCopy(fault))];
+            :
+            [
+                new(
+                    $"Count {fault.CopyName} itself instead of a number",
+                    "MemTrace.MT1009.Copy",
+                    WholeReport.ByCopy(fault)
+                ),
+            ];
 
     /// <summary>A subtraction that stays would take out bytes that are no longer added.</summary>
     private static bool MayBeSubtractedElsewhere(Fault fault) =>

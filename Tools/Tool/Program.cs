@@ -22,7 +22,7 @@ internal static class Program
         // A RootCommand would take the name of the assembly.
         var root = new Command(
             "memtrace",
-            "Finds pooled buffers and cached bytes that are leaked, released twice or never counted."
+            "Finds cached bytes that your code keeps and never counts. It also checks byte counters and pooled buffers."
         )
         {
             new MapCommand(terminal),

@@ -198,7 +198,7 @@ internal sealed class TallyJudge(
             return Unclear(
                 change.Site,
                 Remedy.MoveCounter.For(
-                    "this element moves between owners with its report, so the other owner may count it"
+                    "this element moves between owners with its count, so the other owner may count it"
                 )
             );
 

@@ -73,7 +73,10 @@ internal sealed class TaskBuilder(MemberBuilder member, GraphWriter writer)
                     .Caller.SinksOf(SinkKind.Await)
                     .Select(wait => wait.Sink!)
                     .Where(wait => !wait.AwaitedCalls.Contains(race) && wait.AwaitedCalls.Exists(work.Contains));
-                var laterWaits = race.Caller.PathSearchFor(waits.Select(wait => wait.Syntax)) with { EndsAtThrow = true };
+                var laterWaits = race.Caller.PathSearchFor(waits.Select(wait => wait.Syntax)) with
+                {
+                    EndsAtThrow = true,
+                };
                 if (!laterWaits.AlwaysFollows(race.Syntax))
                     writer.At(race.Caller, race.Syntax, () =>
                         Drop(task, isPossible: task.Origins().Exists(IsKnownElsewhere))

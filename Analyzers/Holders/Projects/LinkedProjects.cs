@@ -105,6 +105,13 @@ internal sealed class LinkedProjects
                 .Select(manifest => manifest.WhyUnreadable(assembly.Name))
                 .FirstOrDefault(reason => reason is not null);
 
+    /// <summary>A build that follows no references has no manifest, so it cannot tell a project from a package.</summary>
+    public bool MayBeUnfollowed(IMethodSymbol member) =>
+        _analyzed is not null
+        && _manifests.IsEmpty
+        && !IsSystem(member.ContainingType)
+        && !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name);
+
     /// <summary>Whether a referenced project's own build reads all the files of a finding's steps.</summary>
     public bool IsReadBelow(IEnumerable<SyntaxTree> chain) => BuildThatReads(chain) is not null;
 

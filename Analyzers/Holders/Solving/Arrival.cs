@@ -19,6 +19,12 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
     public bool IsBehindPointer =>
         AccessPath.Prepend(Field!, Stored.Path).Slots.Any(slot => slot.Type is IPointerTypeSymbol);
 
+    /// <summary>The bytes are in the key of a dictionary.</summary>
+    public bool IsKey =>
+        Field?.Type is { } collection
+        && ValueShape.ElementOf(collection)?.Name == nameof(KeyValuePair<,>)
+        && Stored.Path?.Head == AccessSlot.At(0);
+
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
     /// <summary>What a read of the field gives.</summary>

@@ -117,10 +117,8 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
 
     /// <summary><c>page.Owner</c>: the cache is no part of its entry, and neither are the devices and pools that it has.</summary>
-    /// <remarks>A node that lends its children is an entry itself.</remarks>
     private bool IsCacheOf(ValueShape entry, ValueShape part) =>
         part.Kind == ShapeKind.Object
-        && !part.MayBe(entry.Type)
         && Lenders.Any(lender => part.MayBe(lender.Cache) && shapes.Of(lender.Result).MayBe(entry.Type));
 
     /// <summary>Strings are payload only where nothing else can be.</summary>

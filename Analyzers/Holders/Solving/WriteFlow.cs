@@ -32,8 +32,7 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
         var storesDelegate = write.Holder is not null && step.Payload.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
         var isInCache =
-            (write.Place is { Head: var outermost } && solver.IsStorage(outermost))
-            || solver.LinksCachedObjects(step);
+            (write.Place is { Head: var outermost } && solver.IsStorage(outermost)) || solver.LinksCachedObjects(step);
         if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
         {
             Keep(step);

@@ -61,6 +61,9 @@ internal sealed record HolderStore(
     /// <summary>What is stored is a task or a closure that has the bytes.</summary>
     public required bool IsCaptured { get; init; }
 
+    /// <inheritdoc cref="Arrival.IsKey"/>
+    public required bool IsKey { get; init; }
+
     /// <summary>The call of their source, or the read of their last holder.</summary>
     public required SyntaxNode Start { get; init; }
 
@@ -74,13 +77,16 @@ internal sealed record ChainStep(SyntaxNode Syntax, string Text);
 
 /// <param name="State">The state.</param>
 /// <param name="Reason">Why, as a clause about the bytes: <c>nothing counts them</c>.</param>
-/// <param name="Evidence">The count or the removal that the reason speaks of.</param>
+/// <param name="Evidence">The count, removal or step that the reason speaks of.</param>
 internal sealed record StoreVerdict(HolderState State, string Reason, SyntaxNode? Evidence = null)
 {
     /// <summary>The counter that has the bytes, or the member that reports or releases them. Null if no single count decided.</summary>
     public ISymbol? Counter { get; init; }
 
     public VerdictBasis Basis { get; init; }
+
+    /// <summary>The assembly of the doubtful step, if following references could bring its source into sight.</summary>
+    public string? UnfollowedAssembly { get; init; }
 
     /// <summary>The store is no fault for a reason that the paths do not know. See <see cref="EngineChoice"/>.</summary>
     public bool OverrulesPaths { get; init; }

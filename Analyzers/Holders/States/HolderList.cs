@@ -83,6 +83,7 @@ internal sealed class HolderList(PassedFields passed, HolderGrowth growth)
             Fields = [.. fields.SelectMany(slot => slot.Field?.Locations ?? [])],
             CanGrow = growth.CanGrow(chain),
             IsCaptured = fields.Contains(AccessSlot.Captured),
+            IsKey = chain.Arrival.IsKey,
             Start = chain.Links[0].Syntax,
             Files = [.. history.SelectMany(part => part.Links).Select(link => link.Syntax.SyntaxTree).Distinct()],
         };

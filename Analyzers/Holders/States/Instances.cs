@@ -10,7 +10,8 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
 {
     private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
 
-    public StoreVerdict? DoubtAbout(Chain chain) => AboutLinkedObject(chain) ?? AboutWrittenObject(chain) ?? AboutReadObject(chain);
+    public StoreVerdict? DoubtAbout(Chain chain) =>
+        AboutLinkedObject(chain) ?? AboutWrittenObject(chain) ?? AboutReadObject(chain);
 
     /// <summary>What an entry refers to can be a part of its cache, such as a pool. It can also be a service that outlives the entry.</summary>
     private StoreVerdict? AboutLinkedObject(Chain chain) =>

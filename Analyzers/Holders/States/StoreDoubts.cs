@@ -25,11 +25,7 @@ internal sealed class StoreDoubts(
                 Undecided,
                 "the task may outlive the race"
             ),
-            { IsPossible: true } => new(
-                Undecided,
-                "it is not known whether they pass one step of the chain",
-                chain.Links.FirstOrDefault(link => link.Step.Payload.IsPossible)?.Syntax
-            ),
+            { IsPossible: true } => AboutStep(chain.Links.FirstOrDefault(link => link.Step.Payload.IsPossible)),
             { Content: Content.Unknown } when !chain.KeepsCachedArray => new(
                 Undecided,
                 "the type of the cached value is not known"
@@ -85,6 +81,17 @@ internal sealed class StoreDoubts(
                 Basis = VerdictBasis.DoubtfulCount,
                 ProvenanceOfReads = Provenance.Direct,
             };
+    }
+
+    private StoreVerdict AboutStep(Link? step)
+    {
+        var callee = step?.Function.Calls.Find(call => call.Syntax == step.Syntax)?.Method;
+        var mayBeInOtherProject =
+            callee is not null && !graph.Shapes.HasSource(callee) && graph.Projects.MayBeUnfollowed(callee);
+        return new(Undecided, "it is not known what one step does with them", step?.Syntax)
+        {
+            UnfollowedAssembly = mayBeInOtherProject ? callee!.ContainingAssembly.Name : null,
+        };
     }
 
     /// <summary>All callers of a private method are in sight.</summary>

@@ -163,7 +163,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
         {
             path.Abandon(
                 [part.Copy!],
-                path.DoubtHere(Remedy.Recount.For("a difference is reported before its size changes"))
+                path.DoubtHere(Remedy.Recount.For("a difference is counted before its size changes"))
             );
         }
         else if (_isRelease != isNegative)
@@ -254,7 +254,7 @@ internal sealed class Amount(PathRun path, Value amount, Accounting how)
             if (input.Source == SymbolSource.Size && !_isRelease)
                 path.Abandon(
                     copies.Where(HasEarlierEstimate),
-                    path.DoubtHere(Remedy.CountOnce.For("its size is reported in several shares"))
+                    path.DoubtHere(Remedy.CountOnce.For("its size is counted in several shares"))
                 );
             foreach (var copy in copies.Except(_counted))
                 Suspect(copy, reason, AmountFault.Estimate);

@@ -238,7 +238,7 @@ internal sealed class BorrowCheck : Check
     private static Reason? DoubtAbout(State state, Symbol borrow) =>
         state[borrow].Obligation!.Kept is { IsDetached: true } ? s_unknownLifetime
         : state[borrow].Obligation!.Has(AmountFlags.MayBeCounted)
-            ? Remedy.KeepAmount.For("the amount that is reported may be its size")
+            ? Remedy.KeepAmount.For("the amount that is counted may be its size")
         : TypeTestsOf(state, borrow).Any(test => test is { HasPassed: true, Type.HasOnlyNumbers: true })
             ? Remedy.CopyBorrow.For("an entry of this type may have no payload")
         : null;

@@ -279,7 +279,7 @@ internal sealed class OwnerCheck : Check
 
             var (kind, verb) =
                 reported != Portion.None
-                    ? (ViolationKind.ReportedTwice, "reports")
+                    ? (ViolationKind.ReportedTwice, "counts")
                     : (ViolationKind.ReleasedTwice, "releases");
             var stays = !obligation.Has(PlaceFlags.Stored);
             var mayBeLastCall =

@@ -133,7 +133,7 @@ internal sealed class PlainCopyCheck : Check
             );
         if (!path.State.OwesOnlyNumber(copy))
             return plain.Has(AmountFlags.MayBeCounted)
-                ? new(plain.LossSite, Remedy.KeepAmount.For("the amount that is reported may be its size"))
+                ? new(plain.LossSite, Remedy.KeepAmount.For("the amount that is counted may be its size"))
                 : null;
         var mayBeAcknowledged = path.Explorer.Options.SizeUses(copy.Type!).HasFlag(SizeUses.ReleasesAnyNumber);
         return plain.Has(AmountFlags.MayBeCounted | AmountFlags.MayBeTakenOver) || mayBeAcknowledged

@@ -94,7 +94,7 @@ internal sealed class ReleaseCheck : Check
                 Exception = exception,
                 Reason =
                     isReleased && obligation.Has(AmountFlags.NeedsNumber)
-                        ? "its bytes were reported as a number, and must be released as a number"
+                        ? "its bytes were counted as a number, and must be released as a number"
                     : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and no callback releases it"
                     : obligation.Has(AmountFlags.AddedTwice)
                         ? "it arrives counted, and the only subtraction is for a second addition"

@@ -44,6 +44,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>The object that copied payload was written to, or that was made from it.</summary>
     public Symbol? Destination { get; init; }
 
+    /// <summary>For copied payload, the name of the member that has lent the bytes. Only messages use it.</summary>
+    public string? CopiedFrom { get; init; }
+
     /// <summary>A field that holds it and does not own it.</summary>
     public Field? StoredIn { get; init; }
 

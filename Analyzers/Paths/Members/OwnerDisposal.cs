@@ -117,8 +117,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
 
         var duty =
             source.Portion == Portion.None ? "released"
-            : NeedsRelease(source.Layout) ? "reported and released"
-            : "reported";
+            : NeedsRelease(source.Layout) ? "counted and released"
+            : "counted";
         var failures = Disposals
             .Where(disposal => !MeetsAllFields(disposal))
             .Select(disposal => Run(field, [disposal], duty))

@@ -36,7 +36,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                     "such a fault counts only if a constructor, up to three calls and the disposal lead to it",
                     ByHistory(verdict, type, check)
                 ),
-            verdict => ("no member reports it as a number", WithoutNumber(verdict)),
+            verdict => ("no member counts it as a number", WithoutNumber(verdict)),
             verdict => ("not every way out of the field was followed", InFieldThatIsPassedOn(verdict, check)),
             verdict => ("its holder has a size of its own", InMeasuredObject(verdict)),
             verdict => ("the buffer outlives the call", InUnknownField(verdict, IsRentedAndLeft)),
@@ -107,7 +107,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             lacksSubtraction
             && !CopiesKeptBy(verdict.Example!.Copy.Origin.Source)
                 .Any(copy => !copy.IsContent && copy.Has(AmountFlags.NeedsNumber))
-            ? verdict.Doubted(Remedy.KeepAmount.For("it is not known whether it was reported as a number"))
+            ? verdict.Doubted(Remedy.KeepAmount.For("it is not known whether it was counted as a number"))
             : verdict;
     }
 

@@ -22,7 +22,7 @@ internal sealed class FaultDoubts(Run run, ExecutionOptions options)
             ("a flag of the owner may say that it is empty", MayBeEmpty),
             ("a task that failed may have taken it over", IsInFailedTask),
             ("a test on the path depends on what is not known there, so the path may be impossible", HasInexactFork),
-            ("other paths may report or release it, and those are not understood", HasDoubtOnOtherPaths),
+            ("other paths may count or release it, and those are not understood", HasDoubtOnOtherPaths),
             ("the path needs a state of the object that may never occur", AssumesStateOfOwner),
         ];
 

@@ -29,7 +29,7 @@ internal static class HolderDiagnostic
         var bytes = $"{(store.IsCopy ? "a copy of bytes" : "bytes")} from '{MemberWords.Of(store.Source)}'";
         var place =
             holder.Kind == HolderKind.Field
-                ? $" (stored by '{PathWords.Short(store.Syntax)}' at {LineOf(store.Syntax)})"
+                ? $" (stored {(store.IsKey ? "as a key " : "")}by {Quote(store.Syntax)})"
                 : "";
         var reason = ReasonOf(store.Verdict);
         object[] arguments = (store.Verdict.State, holder.Kind) switch
@@ -51,7 +51,7 @@ internal static class HolderDiagnostic
             [
                 NameOf(holder),
                 $": it may keep {bytes}{place}, but {reason}",
-                $"{HowToCount(holder.Kind)}, or suppress MT1010 here to accept this holder",
+                $"{HowToCount(holder.Kind)}, or suppress MT1010 here to accept this holder{HowToFollow(store.Verdict)}",
             ],
         };
         var rule =
@@ -106,7 +106,14 @@ internal static class HolderDiagnostic
         };
 
     public static string ReasonOf(StoreVerdict verdict) =>
-        verdict.Evidence is { } evidence ? $"{verdict.Reason} ({LineOf(evidence)})" : verdict.Reason;
+        verdict.Evidence is { } evidence ? $"{verdict.Reason} ({Quote(evidence)})" : verdict.Reason;
+
+    private static string Quote(SyntaxNode code) => $"'{PathWords.Short(code)}' at {LineOf(code)}";
+
+    private static string HowToFollow(StoreVerdict verdict) =>
+        verdict.UnfollowedAssembly is { } assembly
+            ? $". If '{assembly}' is one of your projects, set MemTraceFollowReferences to true to check that step"
+            : "";
 
     private static string HowToCount(HolderKind kind) =>
         kind == HolderKind.Field

@@ -73,7 +73,7 @@ internal sealed class CopySections(ExplainedMember member)
             Treatment.TooLarge => "is too large to follow, so the copies that it gets are undecided",
             Treatment.Summarize => "is checked by itself, and its effect on the copies is applied here",
             Treatment.RunForResult => "is small, and is followed only to get exact values",
-            Treatment.Borrow => "is not followed, because its code takes over no report or release from this method",
+            Treatment.Borrow => "is not followed, because its code takes over no count or release from this method",
             _ when callee.Has(CalleeTraits.Virtual) => callee.Implementations.Count == 0
                 ? "has no implementation in this project, and is presumed only to borrow"
                 : "is judged by its implementations in this project",
@@ -85,6 +85,6 @@ internal sealed class CopySections(ExplainedMember member)
         + (
             !field.IsInferred ? "has [OwnsMemory]"
             : field.HoldsOwner ? "has no attribute, but gets an owner that its class creates and disposes"
-            : "has no attribute, but may get a copy, and the project reports or releases its content"
+            : "has no attribute, but may get a copy, and the project counts or releases its content"
         );
 }

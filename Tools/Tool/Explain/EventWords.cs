@@ -33,8 +33,8 @@ internal static class EventWords
     public static string Acquisition(PathRun path, Obligation copy) =>
         copy.Origin.Source switch
         {
-            { Loan: Loan.Borrow } source => $"is borrowed from '{source.Name}'. It needs no report unless it is kept",
-            { Loan: not Loan.None } => "is a copy of borrowed bytes. It must be reported if it is kept",
+            { Loan: Loan.Borrow } source => $"is borrowed from '{source.Name}'. It needs no count unless it is kept",
+            { Loan: not Loan.None } => "is a copy of borrowed bytes. It must be counted if it is kept",
             { Kind: AcquisitionKind.Field } =>
                 $"may be left from an earlier call. {Duty(copy)} when it leaves the field",
             { Kind: AcquisitionKind.Parameter } =>
@@ -47,9 +47,9 @@ internal static class EventWords
     public static string Report(PathRun path, bool isNumber) =>
         path.Instruction.Op switch
         {
-            OpCode.Report => $"is reported{(isNumber ? " as a number" : "")}{By(path)}",
+            OpCode.Report => $"is counted{(isNumber ? " as a number" : "")}{By(path)}",
             OpCode.Reserve => $"is counted{By(path)}, for as long as that reservation lasts",
-            _ => "counts as reported, for as long as an earlier count or reservation of the same bytes lasts",
+            _ => "is counted for as long as an earlier count or reservation of the same bytes lasts",
         };
 
     public static string Release(PathRun path, Symbol part, Accounting how) =>
@@ -68,7 +68,7 @@ internal static class EventWords
 
     public static string Transfer(PathRun path, Accounting how) =>
         (how.Form == ArgumentForm.Result ? "goes to the caller" : $"is transferred{By(path)}")
-        + (how.Portion == Portion.None ? ". The new owner only releases it" : ". The new owner must report it");
+        + (how.Portion == Portion.None ? ". The new owner only releases it" : ". The new owner must count it");
 
     public static string Call(UnknownCall call) =>
         $"is passed to {call.Callee.Words}, "
@@ -77,8 +77,8 @@ internal static class EventWords
             { IsSummarized: true } => "whose effect is known from its own check",
             { Callee.IsLibrary: true } =>
                 "a .NET member that is presumed to use it only until the call or its task ends",
-            { OnlyBorrows: true } => "whose code leaves its report and release to the caller",
-            _ => "which is not followed and has no attribute. That is no report and no release",
+            { OnlyBorrows: true } => "whose code leaves its count and release to the caller",
+            _ => "which is not followed and has no attribute. That neither counts nor releases it",
         };
 
     public static string Change(PathRun path, ElementChange change) =>
@@ -118,28 +118,31 @@ internal static class EventWords
                 when (copy.IsKept || copy.StoredIn is not null) && state.Unreported(symbol) == Portion.None =>
                 "stays stored and counted, and other members must subtract it",
             _ when !state.IsOpen(symbol) => "ends with nothing left to do",
-            _ => (state.Unreported(symbol) == Portion.None ? "ends without a release" : "ends without a full report")
-                + (exception is null ? "" : ", after an exception"),
+            _ => (
+                state.Unreported(symbol) == Portion.None
+                    ? "ends without a release"
+                    : "ends without being counted in full"
+            ) + (exception is null ? "" : ", after an exception"),
         };
 
     public static string Fault(Violation fault) =>
         fault.Kind switch
         {
-            ViolationKind.Unreported => fault.IsPartial ? "is reported only in part" : "is not reported",
+            ViolationKind.Unreported => fault.IsPartial ? "is counted only in part" : "is not counted",
             ViolationKind.Unreleased => "is not released",
-            ViolationKind.ReportedTwice => "is reported a second time",
+            ViolationKind.ReportedTwice => "is counted a second time",
             ViolationKind.WrongAmount => "is counted with a wrong amount",
             ViolationKind.ReleasedTwice => "is released a second time",
-            ViolationKind.ReleasedUnreported => "is released, although it was not reported",
+            ViolationKind.ReleasedUnreported => "is released, although it was not counted",
             ViolationKind.UsedAfterRelease => "is used after its release",
-            ViolationKind.HeldAcrossSuspension => "is not reported before the method is suspended",
+            ViolationKind.HeldAcrossSuspension => "is not counted before the method is suspended",
             ViolationKind.LentOutOfSight => "is lent to callers that may be out of sight",
             ViolationKind.BorrowKept => "is kept uncounted",
-            ViolationKind.WrongTrace => "is released from another trace than it was reported to",
-            ViolationKind.Resized => "has another size than was reported",
+            ViolationKind.WrongTrace => "is released from another trace than it was counted in",
+            ViolationKind.Resized => "has another size than was counted",
             ViolationKind.Exposed => "is returned by a member without [TracksMemory]",
             ViolationKind.NotDeclined => "is taken, although the result says that it is not",
-            _ => "still needs its report or release after the disposal",
+            _ => "still needs its count or release after the disposal",
         } + (fault.StaysInOwner ? " later, because its field still has it" : "");
 
     /// <summary>A call that is not run has made a copy, and its result is no place for one.</summary>
@@ -157,7 +160,7 @@ internal static class EventWords
         copy switch
         {
             { Origin.Source.Portion: Portion.None } => "It must be released",
-            { NeedsRelease: true } => "It must be reported and released",
-            _ => "It must be reported",
+            { NeedsRelease: true } => "It must be counted and released",
+            _ => "It must be counted",
         };
 }

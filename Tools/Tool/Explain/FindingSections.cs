@@ -82,7 +82,7 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
 
     private List<string> DescribeWithdrawn(Verdict verdict) =>
         Outline.Under(
-            $"{member.LineOf(verdict.Site)}: {(verdict.Example is { } fault ? VerdictReasons.Fault(verdict, fault) : verdict.Doubt?.Reason ?? "a parameter is reported")}",
+            $"{member.LineOf(verdict.Site)}: {(verdict.Example is { } fault ? VerdictReasons.Fault(verdict, fault) : verdict.Doubt?.Reason ?? "a parameter is counted")}",
             [
                 .. _reasons.PathsOf(verdict),
                 $"Why it is not shown here: {verdict.ChangedBy[^1]}.",

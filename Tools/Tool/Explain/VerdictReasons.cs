@@ -37,7 +37,7 @@ internal sealed class VerdictReasons(ExplainedMember member)
     private string WhyCertain(Verdict verdict)
     {
         if (verdict.Report is { } report)
-            return $"Why: {member.LineOf(report)} reports the parameter, and no attribute tells the callers so.";
+            return $"Why: {member.LineOf(report)} counts the parameter, and no attribute tells the callers so.";
         if ((verdict.Evidence ?? verdict.Example?.Node) is not { } end)
             return "Why: that holds for the code as a whole, whichever path it takes.";
         if (verdict.Kind == FindingKind.NotReleasedOnException)

@@ -43,7 +43,9 @@ internal static class CountScopes
             .Select(end => end.Syntax)
             .ToList();
         return ends.Exists(IsUsing)
-            || start.Function.PathSearchFor(ends, Presumption(start.Function, start.Syntax)).AlwaysFollows(start.Syntax);
+            || start
+                .Function.PathSearchFor(ends, Presumption(start.Function, start.Syntax))
+                .AlwaysFollows(start.Syntax);
     }
 
     /// <summary>Whether a call makes one of some counts, given that the trace exists and the amount is not zero.</summary>

@@ -70,7 +70,7 @@ internal sealed class VirtualCall(PathRun path, Callee callee, Value[] arguments
     private bool TryEnterAll(List<Callee> settling, List<int> copies)
     {
         var doubt = path.DoubtHere(
-            Remedy.OwnParameter.For($"only some implementations of {callee.Words} report or release it")
+            Remedy.OwnParameter.For($"only some implementations of {callee.Words} count or release it")
         );
         if (settling.Count == callee.Implementations.Count && settling.Count <= MaxTargets)
         {

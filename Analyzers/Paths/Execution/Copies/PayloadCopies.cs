@@ -150,6 +150,7 @@ internal static class PayloadCopies
             return null;
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
         state.Set(copy, s_end, state[sources[0]][s_end]);
+        state.Update(copy, made => made with { CopiedFrom = LenderName(state, sources) });
         foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][Written]).OfType<Symbol>())
             state.Update(buffered, AfterCopy);
         if (!isUncounted)
@@ -168,6 +169,13 @@ internal static class PayloadCopies
         {
             Kept = buffered.Kept is { By: RetainedBy.Object } stored ? stored : null,
         };
+
+    private static string? LenderName(State state, Value[] sources) =>
+        sources
+            .SelectMany(source => Borrows.LendersIn(state, source))
+            .Select(lender => state[lender].Obligation!)
+            .Select(lender => lender.IsPayload ? lender.CopiedFrom : lender.Origin.Source.Name)
+            .FirstOrDefault(name => name is { Length: > 0 });
 
     private static bool HasUncountedBytes(State state, Value[] sources) =>
         sources
