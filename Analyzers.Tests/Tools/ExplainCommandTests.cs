@@ -33,7 +33,7 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Contains("= Acquire", text);
         Assert.Contains("(line 5) ends clean: line 6 False", text);
         Assert.Contains("(line 5) ends open: line 6 True, line 7 Leave", text);
-        Assert.Contains("is Uncounted at line 5: line 6 True", text);
+        Assert.Contains("is Unreported at line 5: line 6 True", text);
         Assert.Contains("Verdicts:\n  NotReportedOnEveryPath at line 5", text);
         Assert.Contains("Findings:\n  line 5: MT1002: '", text);
     }

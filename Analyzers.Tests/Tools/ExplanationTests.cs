@@ -90,7 +90,7 @@ public sealed class ExplanationTests
         );
 
         Assert.Contains("line 7: 'flush()' throws\n      => in the end, 'batch' is not released", text);
-        Assert.Contains("line 6: 'batch' is reported by 'trace.Report(batch)'", text);
+        Assert.Contains("line 6: 'batch' is counted by 'trace.Report(batch)'", text);
         Assert.DoesNotContain("'batch' is released by", text);
         Assert.DoesNotContain("= Acquire", text);
     }
