@@ -20,6 +20,33 @@ internal sealed record ElementSize(string Text)
         CollectionChange change,
         ExpressionSyntax amount,
         PrefixUnaryExpressionSyntax? minus = null
+    ) => From(fault, change, amount, minus, givesElement: _ => true);
+
+    /// <summary>
+    /// A replacement has two elements, and must add the new one and subtract the old one. So in <c>Subtract(pack.Size); _last = pack;</c>
+    /// the subtraction is for the place that the new element comes from, and the old one still needs its own.
+    /// </summary>
+    public static bool IsOfOtherElement(Fault fault, CollectionChange change, AccountUpdate update)
+    {
+        if (change is not { Inserts: true, Removes: true })
+            return false;
+
+        var replacement = change.Node.Span;
+        var isOfNew = IsSizeOf(change, read => read.Span.End > replacement.Start);
+        var isOfOld = IsSizeOf(change with { Value = null }, read => read.SpanStart < replacement.End);
+        return update.Adds ? isOfOld && !isOfNew : isOfNew && !isOfOld;
+
+        bool IsSizeOf(CollectionChange half, Func<SyntaxNode, bool> givesElement) =>
+            From(fault, half, update.Amount, update.Minus, givesElement) is not null;
+    }
+
+    /// <summary><paramref name="givesElement"/> tells which reads of the field give the element that is meant.</summary>
+    private static ElementSize? From(
+        Fault fault,
+        CollectionChange change,
+        ExpressionSyntax amount,
+        PrefixUnaryExpressionSyntax? minus,
+        Func<SyntaxNode, bool> givesElement
     )
     {
         var parts = ElementParts.Of(fault, change).ToList();
@@ -34,7 +61,7 @@ internal sealed record ElementSize(string Text)
                 return Expressions.Rewrite(minus.Operand, Generalize);
             if (parts.Find(part => part.Code.IsEquivalentTo(code, topLevel: false)) is { } known)
                 return known.Path;
-            if (change.Removes && IsReadFromStore(fault, change, code))
+            if (change.Removes && ReadOfStore(fault, change, code) is { } read && givesElement(read))
                 return Value;
             if (Expressions.ValueOf(fault, code) is { } value)
                 return Expressions.Rewrite(value, Generalize);
@@ -51,10 +78,10 @@ internal sealed record ElementSize(string Text)
     }
 
     /// <summary>Code often looks at an element before it removes it: with <c>Peek</c>, a lookup or a loop.</summary>
-    private static bool IsReadFromStore(Fault fault, CollectionChange change, ExpressionSyntax code)
+    private static SyntaxNode? ReadOfStore(Fault fault, CollectionChange change, ExpressionSyntax code)
     {
         if (!SymbolEqualityComparer.Default.Equals(fault.TypeOf(code), change.ValueType))
-            return false;
+            return null;
         var origin =
             code.GetFirstToken().Parent is IdentifierNameSyntax first && fault.SymbolOf(first) is ILocalSymbol local
                 ? fault.NodeAt(local.Locations[0])
@@ -67,7 +94,7 @@ internal sealed record ElementSize(string Text)
                 .FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
             _ => origin,
         };
-        return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains);
+        return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains) ? read : null;
     }
 
     /// <summary>Whether the size tests <see cref="Value"/> for null.</summary>

@@ -20,6 +20,7 @@ internal sealed class Pairing(Fault fault, Account account)
         from change in fault.Changes
         where
             (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
+        where !ElementSize.IsOfOtherElement(fault, change, update)
         orderby Distance(update, change), Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
         group change by (Update: update, change.Store.Name) into near
         select (near.Key.Update, near.First()),
