@@ -14,6 +14,7 @@ public sealed class ExampleFixTests
                             Language: "csharp",
                             Page: "README.md"
                                 or "docs/runtime.md"
+                                or "docs/holders.md"
                                 or "docs/getting-started.md"
                                 or "docs/counters.md"
                                 or "docs/pools.md"
@@ -33,5 +34,18 @@ public sealed class ExampleFixTests
         await workspace.FormatAllAsync();
 
         Assert.Empty(await workspace.FindingsAsync());
+    }
+
+    [Fact]
+    public async Task ReadmeExample_GetsTheFixThatItShows()
+    {
+        string Block(string language) =>
+            CodeBlock.All.Single(block => block.Page == "README.md" && block.Language == language).Text;
+        IEnumerable<string> linesAfterFix = Block("diff").TrimEnd().Split('\n').Select(line => line[1..]);
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([Block("csharp")]);
+
+        await workspace.FormatAllAsync();
+
+        Assert.Contains(string.Join('\n', linesAfterFix), await workspace.TextAsync());
     }
 }

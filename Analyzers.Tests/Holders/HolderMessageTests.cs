@@ -61,10 +61,7 @@ public sealed class HolderMessageTests
     }
 
     [Theory]
-    [InlineData(
-        "false",
-        "If 'Codecs' is one of your projects, set MemTraceFollowReferences to true to check that step."
-    )]
+    [InlineData("false", "If 'Codecs' is one of your projects, a build with MemTraceFollowReferences reads that step.")]
     [InlineData("true", "To accept a deliberate holder, suppress MT1010 here.")]
     public async Task StepInAnotherProject_NamesTheSettingThatDecidesIt(string follows, string advice)
     {

@@ -59,7 +59,7 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
         Assert.Contains("Added 1 line", await tool.MemTraceAsync(0, "init", "First", "--no-restore"));
         await tool.MemTraceAsync(0, "check", "First", "--write-baseline", "--no-restore");
 
-        string[] enforce = [.. CodeBlock.Under("README.md", "Install")[2].Trim().Split(' ')[1..], "First"];
+        string[] enforce = [.. CodeBlock.Under("README.md", "Enforce")[0].Trim().Split(' ')[1..], "First"];
         tool.Write("First/Directory.Build.props", CodeBlock.Under("docs/install.md", "A whole solution")[0]);
         await tool.DotNetAsync(0, enforce);
 

@@ -112,7 +112,7 @@ internal static class HolderDiagnostic
 
     private static string HowToFollow(StoreVerdict verdict) =>
         verdict.UnfollowedAssembly is { } assembly
-            ? $". If '{assembly}' is one of your projects, set MemTraceFollowReferences to true to check that step"
+            ? $". If '{assembly}' is one of your projects, a build with MemTraceFollowReferences reads that step"
             : "";
 
     private static string HowToCount(HolderKind kind) =>
