@@ -40,4 +40,24 @@ public sealed class GrowingOnlyHolderTests
             select $"{finding.Id} {source[span.Start..span.End]}";
         Assert.Equal(expected, string.Join(", ", shown));
     }
+
+    [Theory]
+    [InlineData("slot.Page = null;", "// MT5001")]
+    [InlineData("", "// MT1010")]
+    public Task ListThatStandsForTheFieldOfItsElement_SharesTheDoubtAboutItsRemoval(string removal, string expected) =>
+        HolderRun.CheckAsync(
+            $$"""
+            public interface IPages { [LendsMemory(GrowingOnly = true)] Page Get(int id); }
+            public class Slot { public Page? Page; }
+            public Slot? Spare;
+            private readonly List<Slot> _slots = []; {{expected}}
+            public void Use(IPages pages)
+            {
+                var slot = Spare ?? new Slot();
+                slot.Page = pages.Get(1);
+                _slots.Add(slot);
+                {{removal}}
+            }
+            """
+        );
 }

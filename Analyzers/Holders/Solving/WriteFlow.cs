@@ -31,9 +31,9 @@ internal sealed class WriteFlow(Solver solver, FlowGraph graph)
             .Count(path => path.Head.Field is not null);
         var storesDelegate = write.Holder is not null && step.Payload.IsDeferred;
         var isLongLived = write.OwnField is not null && (owners > MaxOwners || CallbackFlow.HasLeftStoredLambda(step));
-        var isInCache =
+        var mayBeInCache =
             (write.Place is { Head: var outermost } && solver.IsStorage(outermost)) || solver.LinksCachedObjects(step);
-        if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || isInCache)
+        if (node.Allocation == Allocation.Static || storesDelegate || isLongLived || mayBeInCache)
         {
             Keep(step);
             return;

@@ -45,10 +45,7 @@ internal sealed class MinorStores(
     private bool HasFindingFor(Chain inner, Chain outer) =>
         !passed.IsUncounted(inner.Arrival.Field!)
         || !growth.CanGrow(outer)
-        || (
-            inner.Links[0].Syntax == outer.Links[0].Syntax
-            && (growth.CanGrow(inner) || !passed.SourceOf(outer).IsGrowingOnly)
-        );
+        || (inner.HasSameStart(outer) && (growth.CanGrow(inner) || !passed.SourceOf(outer).IsGrowingOnly));
 
     /// <summary>It has a count, or its field has just subtracted the bytes: <c>_bytes -= next.Length; await SendAsync(next);</c>.</summary>
     private bool IsDecidedByItsCount(Chain wait)

@@ -10,6 +10,7 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class StoreDoubts(
     FlowGraph graph,
     CountTable counts,
+    StoreIndex stores,
     Caches caches,
     Removals removals,
     CountCoverage coverage,
@@ -73,7 +74,7 @@ internal sealed class StoreDoubts(
             {
                 Count = FieldCount.Possible,
             }
-            : AboutRemoval(chain);
+            : AboutRemoval(chain) ?? AboutInnerField(chain);
         return doubt is null
             ? null
             : doubt with
@@ -158,6 +159,17 @@ internal sealed class StoreDoubts(
             ? new(Undecided, "they may be removed before their count ends") { Count = FieldCount.Possible }
             : null;
     }
+
+    /// <summary>
+    /// <c>slot.Page = page; _slots.Add(slot); slot.Page = null;</c>: with <c>GrowingOnly</c>, the list gets the finding in place of the
+    /// field of its element. It keeps the bytes only as long as that field does.
+    /// </summary>
+    private StoreVerdict? AboutInnerField(Chain chain) =>
+        stores
+            .IntoCarrierOf(chain)
+            .Where(chain.HasSameStart)
+            .Select(AboutRemoval)
+            .FirstOrDefault(doubt => doubt is not null);
 
     /// <summary>Whether the holder may drop the bytes before a count of them ends. That depends on the order of calls.</summary>
     private bool MayEndDuringCount(Chain chain)
