@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
@@ -212,6 +213,7 @@ public sealed class HolderLimitTests
     [Fact]
     public void LimitThatIsReachedAtAnAwait_IsOneOfItsLenders()
     {
+        LongTests.SkipUnlessEnabled();
         var source = $$"""
             public class Reader(ICache cache)
             {

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
@@ -15,7 +16,7 @@ public sealed class HolderProgramTests
         .SelectMany(path => StoredProgram.Read(path, Folder))
         .ToDictionary(program => program.Name);
 
-    public static TheoryData<string> Names => [.. Programs.Keys];
+    public static TheoryData<string> Names => [.. LongTests.Sample(Programs.Keys)];
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -98,7 +98,7 @@ public sealed partial class RandomEditTests
         }
         """;
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 2))];
+    public static TheoryData<int> Seeds => [0, 1];
 
     public static TheoryData<string> Programs => [.. LongTests.Sample(HolderProgramTests.Programs.Keys)];
 
@@ -107,6 +107,7 @@ public sealed partial class RandomEditTests
     [MemberData(nameof(Seeds))]
     public async Task EditsInAWorkspace_GiveTheResultsOfFreshRuns(int seed)
     {
+        LongTests.SkipUnlessEnabled();
         using var workspace = new TestSolution();
         workspace.Add("Storage", "");
         workspace.Add("App", "", seed % 2 == 0 ? ["Storage"] : []);
