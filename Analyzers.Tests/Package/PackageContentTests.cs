@@ -55,6 +55,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "icon.png",
             "lib/net10.0/MemTrace.dll",
             "lib/net10.0/MemTrace.xml",
+            "lib/net8.0/MemTrace.dll",
+            "lib/net8.0/MemTrace.xml",
             "package/services/metadata/core-properties/nuget.psmdcp",
         ],
         consumers.Feed.Entries("MemTrace"));
@@ -73,7 +75,7 @@ public sealed class PackageContentTests(Consumers consumers)
     {
         XElement manifest = consumers.Feed.Manifest("MemTrace");
 
-        XElement dependency = Single(manifest, "dependency");
+        XElement dependency = Assert.Single(Descendants(manifest, "dependency").DistinctBy(ofFramework => ofFramework.ToString()));
         Assert.Equal("MemTrace.Analyzers", dependency.Attribute("id")?.Value);
         Assert.Equal(Single(manifest, "version").Value, dependency.Attribute("version")?.Value);
         Assert.Null(dependency.Attribute("include"));

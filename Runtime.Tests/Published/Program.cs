@@ -32,8 +32,18 @@ foreach (var policy in new[] { PayloadPolicy.Share, PayloadPolicy.Copy })
 
 root.LimitBytes = 100;
 using (await root.Child("raft").ReserveAsync(100)) Expect(100, root.TotalBytes, "reserved");
+var held = await root.ReserveAsync(100);
+var waiting = root.ReserveAsync(1);
+Expect(1, root.FindWaiters().Count, "waiting");
+held.Dispose();
+(await waiting).Dispose();
+var pool = new TracedArrayPool<byte>(root.Child("pool"));
+var rented = pool.Rent(1024);
+Expect(1, root.FindHolders().Count, "rented");
+pool.Return(rented);
+Expect(1, root.Remove("pool") ? 1 : 0, "removed");
 Expect(0, root.TotalBytes, "in the end");
-Console.WriteLine($"{(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
+Console.WriteLine($".NET {Environment.Version} {(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
 return failures;
 
 MemoryParts Parts() => root.Child("raft").Snapshot().Parts;

@@ -10,9 +10,7 @@ internal sealed class RentalTable
     private readonly bool _isExempt;
     private readonly Lock _lock = new();
     private readonly List<Rental> _rentals = [];
-    private HashSet<Rental>.AlternateLookup<object> _byBuffer = new HashSet<Rental>(
-        Rental.ByBuffer
-    ).GetAlternateLookup<object>();
+    private HashSet<object> _byBuffer = new(Rental.ByBuffer);
 
     // Reusing rentals keeps the steady state free of allocations, which is why a pool is used.
     private readonly Stack<Rental> _spare = new(KeptCapacity);
@@ -42,7 +40,7 @@ internal sealed class RentalTable
                 // If the buffer is already here, it went straight back to the wrapped pool. That rental stays as a leak.
                 _byBuffer.Remove(buffer);
                 rental.Track(buffer);
-                _byBuffer.Set.Add(rental);
+                _byBuffer.Add(rental);
                 _claims.Rent(rental.Claim, bytes);
             }
             catch
@@ -58,9 +56,10 @@ internal sealed class RentalTable
     {
         using (_lock.EnterUninterrupted())
         {
-            if (!_byBuffer.TryGetValue(buffer, out Rental? rental))
+            if (!_byBuffer.TryGetValue(buffer, out object? found))
                 return false;
 
+            var rental = (Rental)found;
             Remove(rental);
             _claims.ReleaseWithoutWake(rental.Claim);
             if (_spare.Count < KeptCapacity)
@@ -111,7 +110,7 @@ internal sealed class RentalTable
         Rental last = _rentals[^1];
         (_rentals[rental.Position], last.Position) = (last, rental.Position);
         _rentals.RemoveAt(_rentals.Count - 1);
-        _byBuffer.Set.Remove(rental);
+        _byBuffer.Remove(rental);
         rental.Untrack();
         if (_rentals.Capacity > KeptCapacity && _rentals.Count < _rentals.Capacity / 8)
             Shrink();
@@ -122,9 +121,9 @@ internal sealed class RentalTable
         try
         {
             _rentals.Capacity /= 2;
-            var smaller = new HashSet<Rental>(_rentals.Capacity, Rental.ByBuffer);
-            smaller.UnionWith(_byBuffer.Set);
-            _byBuffer = smaller.GetAlternateLookup<object>();
+            var smaller = new HashSet<object>(_rentals.Capacity, Rental.ByBuffer);
+            smaller.UnionWith(_byBuffer);
+            _byBuffer = smaller;
         }
         catch (OutOfMemoryException)
         {
