@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
-using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
@@ -16,7 +15,7 @@ public sealed class HolderProgramTests
         .SelectMany(path => StoredProgram.Read(path, Folder))
         .ToDictionary(program => program.Name);
 
-    public static TheoryData<string> Names => [.. LongTests.Sample(Programs.Keys)];
+    public static TheoryData<string> Names => [.. Programs.Values.Sample().Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -61,10 +61,9 @@ public class InvarianceTests
         string? mayBecomeDoubt = null
     )
     {
-        var random = new Random(Seed);
         var extended = StoredProgram
             .All.Where(program => program is { IsFaulty: true, Annotations: [] })
-            .OrderBy(_ => random.Next())
+            .OrderBy(program => program.NameHash(Seed))
             .Select(program => (Program: program, Root: WithPositions(program.Source)))
             .Select(original => (original.Program, original.Root, Files: extend(original.Root)))
             .Where(pair => pair.Files[0].ToFullString() != pair.Root.ToFullString())
@@ -99,14 +98,18 @@ public class InvarianceTests
         IEnumerable<StoredProgram> programs
     )
     {
-        var random = new Random(Seed);
-
         // An annotation line names members, so its program cannot be renamed.
         var rewritten = programs
             .Where(program => program.Annotations.Count == 0)
-            .OrderBy(_ => random.Next())
+            .OrderBy(program => program.NameHash(Seed))
             .Select(program => (Program: program, Root: WithPositions(program.Source)))
-            .Select(original => (original.Program, original.Root, Files: rewrite(original.Root, random)))
+            .Select(original =>
+                (
+                    original.Program,
+                    original.Root,
+                    Files: rewrite(original.Root, new Random(original.Program.NameHash(Seed)))
+                )
+            )
             .Where(pair => pair.Files is not [var file] || file.ToFullString() != pair.Root.ToFullString())
             .Take(ProgramsPerRewrite)
             .ToList();

@@ -8,8 +8,8 @@ public sealed class ProgramTests
     private static readonly string[] s_allowedInCorrectCode = ["MT1009", "MT2002", "MT2007", "MT5001"];
 
     public static IEnumerable<TheoryDataRow<string>> Names =>
-        LongTests
-            .Sample(StoredProgram.All)
+        StoredProgram
+            .All.Sample()
             .Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
 
     [Theory]

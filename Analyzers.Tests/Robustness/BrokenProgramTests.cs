@@ -13,7 +13,7 @@ public sealed class BrokenProgramTests
     private const int PrefixStride = 193;
     private const int TokenStride = 31;
 
-    private static readonly StoredProgram[] Cases = [.. LongTests.Sample(StoredProgram.All.Where((_, index) => index % CaseStride == 0))];
+    private static readonly StoredProgram[] Cases = [.. StoredProgram.All.Sample(oneIn: CaseStride)];
 
     [Fact]
     public async Task Prefixes_OfPrograms_CrashNothing()

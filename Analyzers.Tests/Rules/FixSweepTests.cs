@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Analyzers.Tests.Programs;
 using Xunit;
 
@@ -7,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>What is offered for the findings of a sample of the stored programs: programs that no fix was written for.</summary>
 public sealed class FixSweepTests
 {
-    public static TheoryData<string> Cases => [.. LongTests.Sample(StoredProgram.All).Where(program => program is { IsFaulty: true, Annotations: [] }).Where((_, index) => index % 50 == 0).Select(program => program.Name)];
+    public static TheoryData<string> Cases => [.. StoredProgram.All.Sample(oneIn: 35).Where(program => program is { IsFaulty: true, Annotations: [] }).Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(Cases))]

@@ -22,7 +22,7 @@ public sealed class ExplanationTests
         """;
 
     public static TheoryData<string> SomePrograms =>
-        [.. LongTests.Sample(StoredProgram.All.Where((_, index) => index % 20 == 0)).Select(program => program.Name)];
+        [.. StoredProgram.All.Sample(oneIn: 18).Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(SomePrograms))]

@@ -100,7 +100,7 @@ public sealed partial class RandomEditTests
 
     public static TheoryData<int> Seeds => [0, 1];
 
-    public static TheoryData<string> Programs => [.. LongTests.Sample(HolderProgramTests.Programs.Keys)];
+    public static TheoryData<string> Programs => HolderProgramTests.Names;
 
     /// <summary>An even seed has the storage in a referenced project.</summary>
     [Theory]
