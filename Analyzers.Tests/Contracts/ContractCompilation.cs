@@ -24,15 +24,23 @@ internal static class ContractCompilation
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
-    /// <summary>Compiles the sources, each with the usual usings, against the runtime's attributes.</summary>
-    public static CSharpCompilation Create(params string[] sources) => CreateBare([.. sources.Select(source => Usings + source)]).AddReferences(Runtime);
-
-    /// <summary>Compiles the sources as they are, without the runtime.</summary>
-    public static CSharpCompilation CreateBare(params string[] sources) => CSharpCompilation.Create(
+    // A compilation that only adds files to one of these shares its bound references.
+    private static readonly CSharpCompilation Bare = CSharpCompilation.Create(
         "Sources",
-        sources.Select((source, index) => CSharpSyntaxTree.ParseText(source, ParseOptions, $"/File{index}.cs")),
+        [],
         Framework,
         new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable, allowUnsafe: true));
+
+    private static readonly CSharpCompilation WithRuntime = Bare.AddReferences(Runtime);
+
+    /// <summary>Compiles the sources, each with the usual usings, against the runtime's attributes.</summary>
+    public static CSharpCompilation Create(params string[] sources) => WithRuntime.AddSyntaxTrees(Parse(sources.Select(source => Usings + source)));
+
+    /// <summary>Compiles the sources as they are, without the runtime.</summary>
+    public static CSharpCompilation CreateBare(params string[] sources) => Bare.AddSyntaxTrees(Parse(sources));
+
+    private static IEnumerable<SyntaxTree> Parse(IEnumerable<string> sources) =>
+        sources.Select((source, index) => CSharpSyntaxTree.ParseText(source, ParseOptions, $"/File{index}.cs"));
 
     public static MemoryContracts Contracts(this Compilation compilation, params string[] annotationLines) =>
         compilation.TryContracts(annotationLines) ?? throw new InvalidOperationException("Nothing is marked.");

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Programs;
@@ -21,6 +22,10 @@ public class InvarianceTests
     private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)
         ? seed
         : 1;
+
+    // All rewrites take the programs in the same order, so they share most of their originals.
+    private static readonly ConcurrentDictionary<string, SyntaxNode> OriginalRoots = new();
+    private static readonly ConcurrentDictionary<StoredProgram, Lazy<Task<string>>> OriginalVerdicts = new();
 
     [Fact]
     public Task Comments_and_layout_change_no_verdict() => AssertSameVerdictsAsync(ProgramVariants.Commented);
@@ -64,7 +69,7 @@ public class InvarianceTests
         var extended = StoredProgram
             .All.Where(program => program is { IsFaulty: true, Annotations: [] })
             .OrderBy(program => program.NameHash(Seed))
-            .Select(program => (Program: program, Root: WithPositions(program.Source)))
+            .Select(program => (Program: program, Root: OriginalRoots.GetOrAdd(program.Source, WithPositions)))
             .Select(original => (original.Program, original.Root, Files: extend(original.Root)))
             .Where(pair => pair.Files[0].ToFullString() != pair.Root.ToFullString())
             .Take(ProgramsPerRewrite)
@@ -74,7 +79,7 @@ public class InvarianceTests
         var lost = new List<string>();
         foreach (var (program, root, files) in extended)
         {
-            var (before, after) = (await VerdictsAsync(program, [root]), await VerdictsAsync(program, files));
+            var (before, after) = (await OriginalVerdictsAsync(program, root), await VerdictsAsync(program, files));
             lost.AddRange(
                 from verdict in before.Split(", ", StringSplitOptions.RemoveEmptyEntries).Except(after.Split(", "))
                 where verdict[..6] is not ("MT3001" or "MT3005" or "MT5001")
@@ -102,7 +107,7 @@ public class InvarianceTests
         var rewritten = programs
             .Where(program => program.Annotations.Count == 0)
             .OrderBy(program => program.NameHash(Seed))
-            .Select(program => (Program: program, Root: WithPositions(program.Source)))
+            .Select(program => (Program: program, Root: OriginalRoots.GetOrAdd(program.Source, WithPositions)))
             .Select(original =>
                 (
                     original.Program,
@@ -118,7 +123,7 @@ public class InvarianceTests
         var differences = new List<string>();
         foreach (var (program, root, files) in rewritten)
         {
-            var (before, after) = (await VerdictsAsync(program, [root]), await VerdictsAsync(program, files));
+            var (before, after) = (await OriginalVerdictsAsync(program, root), await VerdictsAsync(program, files));
             if (before != after)
                 differences.Add($"{program.Name}: [{before}] became [{after}]");
         }
@@ -136,6 +141,9 @@ public class InvarianceTests
             )
         );
     }
+
+    private static Task<string> OriginalVerdictsAsync(StoredProgram program, SyntaxNode root) =>
+        OriginalVerdicts.GetOrAdd(program, _ => new(() => VerdictsAsync(program, [root]))).Value;
 
     /// <summary>The warnings with their original lines. Of several places with one doubt only the first is shown, so doubts have none.</summary>
     private static async Task<string> VerdictsAsync(StoredProgram program, SyntaxNode[] files)

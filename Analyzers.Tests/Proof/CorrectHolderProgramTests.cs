@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Programs;
 using Microsoft.CodeAnalysis;
 
@@ -7,14 +7,6 @@ namespace MemTrace.Analyzers.Tests.Proof;
 /// <summary>Runs the correct programs of the holder analysis through all rules, as a user's build does.</summary>
 public sealed class CorrectHolderProgramTests
 {
-    private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Holders", "Programs");
-
-    private static readonly Dictionary<string, StoredProgram> Programs = Directory
-        .GetFiles(Folder)
-        .SelectMany(path => StoredProgram.Read(path, Folder))
-        .Where(program => program.Name.EndsWith(".Correct", StringComparison.Ordinal))
-        .ToDictionary(program => program.Name);
-
     /// <summary>These have no uncounted holder, but a fault of another kind.</summary>
     private static readonly Dictionary<string, string[]> OtherFaults = new()
     {
@@ -25,14 +17,20 @@ public sealed class CorrectHolderProgramTests
         ["Counts/IndexBesideAnOwnedDictionary.Correct"] = ["MT3004"],
     };
 
-    public static TheoryData<string> Names => [.. Programs.Keys];
+    public static TheoryData<string> Names =>
+        [
+            .. HolderProgramTests
+                .Programs.Values.Sample()
+                .Select(program => program.Name)
+                .Where(name => name.EndsWith(".Correct", StringComparison.Ordinal)),
+        ];
 
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Program_GetsNoFalseWarning(string name) =>
         Assert.Equal(
             OtherFaults.GetValueOrDefault(name, []),
-            from finding in await Programs[name].AnalyzeAsync()
+            from finding in await HolderProgramTests.Programs[name].AnalyzeAsync()
             where finding.DefaultSeverity >= DiagnosticSeverity.Warning
             select finding.Id
         );

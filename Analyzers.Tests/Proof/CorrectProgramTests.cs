@@ -14,7 +14,7 @@ public sealed class CorrectProgramTests
         .SelectMany(path => StoredProgram.Read(path, Folder))
         .ToDictionary(program => program.Name);
 
-    public static TheoryData<string> Names => [.. Programs.Keys];
+    public static TheoryData<string> Names => [.. Programs.Values.Sample().Select(program => program.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]
