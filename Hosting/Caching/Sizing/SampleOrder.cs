@@ -24,7 +24,7 @@ internal static class SampleOrder
 
     private static long PreferredChild(long node, int height)
     {
-        uint hash = Sightings.Scatter((int)(node * 64 + height));
-        return 2 * node + (Sightings.Scatter((int)(hash ^ hash >> 15)) >> 31);
+        uint hash = Hashing.Scatter((int)(node * 64 + height));
+        return 2 * node + (Hashing.Scatter((int)(hash ^ hash >> 15)) >> 31);
     }
 }

@@ -1,9 +1,3 @@
-using System.Buffers;
-using System.Globalization;
-using System.Reflection;
-using System.Runtime.Loader;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Configuration;
@@ -15,33 +9,14 @@ namespace MemTrace.Hosting;
 /// <summary>Finds the <see cref="ServiceRole"/> of a type. Immutable.</summary>
 internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
 {
-    // Most of these lead to the whole process.
-    private static readonly Type[] s_infrastructure =
+    private static readonly Type[] s_hostInfrastructure =
     [
-        typeof(MemberInfo),
-        typeof(Module),
-        typeof(Assembly),
-        typeof(AssemblyLoadContext),
-        typeof(CultureInfo),
-        typeof(Thread),
-        typeof(ExecutionContext),
-        typeof(SynchronizationContext),
-        typeof(TaskScheduler),
-        typeof(ITimer),
-        typeof(CancellationTokenSource),
-        typeof(ArrayPool<byte>),
-        typeof(ArrayPool<char>),
-        typeof(MemoryPool<byte>),
-        typeof(JsonSerializerOptions),
-        typeof(JsonTypeInfo),
-        typeof(HttpMessageHandler),
         typeof(IKeyedServiceProvider),
         typeof(IConfigurationRoot),
         typeof(ILogger),
         typeof(ILoggerFactory),
         typeof(IMemoryCache),
         typeof(ICacheEntry),
-        typeof(MemoryTrace),
     ];
 
     private readonly HashSet<Type> _singletons =
@@ -60,7 +35,7 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
             return ServiceRole.Scope;
         if (type.IsAssignableTo(typeof(HttpContext)))
             return ServiceRole.Request;
-        if (Array.Exists(s_infrastructure, type.IsAssignableTo))
+        if (Infrastructure.Includes(type) || Array.Exists(s_hostInfrastructure, type.IsAssignableTo))
             return ServiceRole.Infrastructure;
 
         bool isOfOpenGeneric = type.IsGenericType && _singletons.Contains(type.GetGenericTypeDefinition());

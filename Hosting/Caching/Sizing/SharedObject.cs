@@ -57,7 +57,7 @@ internal sealed class SharedObject(EntryCost cost, int[] members)
         else if (_onlyKeyHash is { } only && only != keyHash)
             _onlyKeyHash = null;
 
-        uint bit = 1u << (int)(Sightings.Scatter(keyHash) >> 27);
+        uint bit = 1u << (int)(Hashing.Scatter(keyHash) >> 27);
         if ((_keys & bit) == 0)
             Interlocked.Or(ref _keys, bit);
     }

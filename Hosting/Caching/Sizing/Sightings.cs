@@ -13,9 +13,6 @@ internal sealed class Sightings
 
     private readonly Sighting[] _slots = new Sighting[1 << IndexBits];
 
-    /// <summary>Fibonacci hashing: the high bits of the result depend on all bits of the hash.</summary>
-    public static uint Scatter(int hash) => unchecked((uint)hash * 0x9E3779B9);
-
     public Sighting? Find(object value)
     {
         int identity = RuntimeHelpers.GetHashCode(value);
@@ -33,7 +30,7 @@ internal sealed class Sightings
             slot = new Sighting(entry, identity, keyHash, depth);
     }
 
-    private ref Sighting SlotOf(int identity) => ref _slots[Scatter(identity) >> (32 - IndexBits)];
+    private ref Sighting SlotOf(int identity) => ref _slots[Hashing.Scatter(identity) >> (32 - IndexBits)];
 
     /// <param name="Entry">The entry that was measured.</param>
     /// <param name="Identity">The object's identity hash.</param>

@@ -1,19 +1,14 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using System.Runtime.CompilerServices;
 
 namespace MemTrace.Hosting;
 
 /// <summary>What a walk needs to know about the objects of one type. Thread-safe.</summary>
-internal sealed class TypeShape
+internal sealed class TypeShape : TypeLayout
 {
     private const int FirstSearches = 4;
     private const int MillisecondsBetweenSearches = 5000;
 
-    private readonly long _objectBytes;
-
-    // Zero unless the type is an array.
-    private readonly int _elementBytes;
     private readonly bool _isTask;
 
     // The field of a Lazy<T> that is null once the value exists.
@@ -23,7 +18,7 @@ internal sealed class TypeShape
     private long _searches;
     private long _nextSearchAt;
 
-    public TypeShape(Type type, ServiceTypes services, bool mayCompile)
+    public TypeShape(Type type, ServiceTypes services, bool mayCompile) : base(type, mayCompile)
     {
         (Type, IsCollectible) = (type, type.IsCollectible);
         Role = services.RoleOf(type);
@@ -32,26 +27,6 @@ internal sealed class TypeShape
         _lazyState = Array.Find(fields, IsLazyState);
         IsPersistentNode =
             type.Namespace == typeof(ImmutableList).Namespace && fields.Any(field => field.FieldType == type);
-        Type? element = type.GetElementType();
-        _elementBytes = element is null ? 0 : HeapLayout.OfField(element);
-        _objectBytes = HeapLayout.OfObject(
-            type.IsValueType ? HeapLayout.OfField(type) : fields.Sum(field => HeapLayout.OfField(field.FieldType))
-        );
-
-        if (mayCompile)
-        {
-            IsLeaf = element is null
-                ? !fields.Any(field => HeapLayout.HasReferences(field.FieldType))
-                : !HeapLayout.HasReferences(element);
-            Reader = IsLeaf ? null : CompileReader(type);
-        }
-        else
-        {
-            // Native AOT keeps no reliable list of fields.
-            IsLeaf = type == typeof(string) || IsKnownScalar(element ?? type);
-            if (type.IsAssignableTo(typeof(object[])))
-                Reader = static (array, index, visitor) => visitor.Visit(((object?[])array)[index]);
-        }
     }
 
     public Type Type { get; }
@@ -66,14 +41,6 @@ internal sealed class TypeShape
 
     public DriftSampler Sampler { get; } = new();
 
-    /// <summary>Whether its objects refer to no others.</summary>
-    public bool IsLeaf { get; }
-
-    public bool IsArray => _elementBytes != 0;
-
-    /// <summary>Null for a leaf, and if the references cannot be read.</summary>
-    public ReferenceReader? Reader { get; }
-
     public ServiceRole Role { get; }
 
     /// <summary>Whether an unknown object of the type is worth a new search for singletons. After a few, it is probably data.</summary>
@@ -86,12 +53,6 @@ internal sealed class TypeShape
         (_searches, _nextSearchAt) = (_searches + 1, now + MillisecondsBetweenSearches);
         return true;
     }
-
-    /// <summary>The bytes of the object itself.</summary>
-    public long BytesOf(object value) =>
-        value is string text ? HeapLayout.OfString(text)
-        : IsArray ? HeapLayout.OfArray(((Array)value).LongLength, _elementBytes)
-        : _objectBytes;
 
     /// <summary>Whether the object is a task or a <see cref="Lazy{T}"/> whose result is still to come.</summary>
     public bool IsUnfinished(object value) =>
@@ -107,17 +68,7 @@ internal sealed class TypeShape
     /// <summary>Succeeds once, so that the log names a type once.</summary>
     public bool TryClaimReport() => !_isReported && !Interlocked.Exchange(ref _isReported, true);
 
-    // The Native AOT compiler recognizes the guard only if it stands alone.
-    private static ReferenceReader? CompileReader(Type type) =>
-        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Compile(type) : null;
-
     private static bool IsLazyState(FieldInfo field) =>
         field is { Name: "_state", DeclaringType: { IsGenericType: true } owner }
         && owner.GetGenericTypeDefinition() == typeof(Lazy<>);
-
-    private static bool IsKnownScalar(Type type) =>
-        (type.IsValueType && Type.GetTypeCode(type) != TypeCode.Object)
-        || type == typeof(Guid)
-        || type == typeof(TimeSpan)
-        || type == typeof(DateTimeOffset);
 }

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 
-namespace MemTrace.Hosting;
+namespace MemTrace;
 
 /// <summary>How the runtime lays objects out on the heap. Sizes are bytes.</summary>
 internal static class HeapLayout
@@ -16,7 +16,7 @@ internal static class HeapLayout
     public static long OfArray(long length, int elementBytes) => OfObject(nint.Size + length * elementBytes);
 
     /// <summary>The size of a field or an array element of this type.</summary>
-    public static int OfField(Type type) => type.IsValueType ? RuntimeHelpers.SizeOf(type.TypeHandle) : nint.Size;
+    public static int OfField(Type type) => type.IsValueType ? OfStruct(type) : nint.Size;
 
     public static bool HasReferences(Type fieldType) =>
         fieldType.IsValueType
@@ -28,4 +28,12 @@ internal static class HeapLayout
     public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
         type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
             .Concat(type.BaseType is { } parent ? FieldsOf(parent) : []);
+
+#if NET8_0
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "No field is watched without dynamic code.")]
+    private static int OfStruct(Type type) =>
+        (int)typeof(Unsafe).GetMethod(nameof(Unsafe.SizeOf))!.MakeGenericMethod(type).Invoke(null, null)!;
+#else
+    private static int OfStruct(Type type) => RuntimeHelpers.SizeOf(type.TypeHandle);
+#endif
 }

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 
-namespace MemTrace.Hosting;
+namespace MemTrace;
 
 /// <summary>The objects that a walk has visited. Not thread-safe.</summary>
 /// <remarks>Unlike a <see cref="HashSet{T}"/>, it is cleared in proportion to its count, so a large value slows no later one.</remarks>
@@ -17,6 +17,13 @@ internal sealed class IdentitySet
     private int _length;
 
     public int Capacity => _items.Capacity;
+
+    public int Count => _items.Count;
+
+    /// <summary>The objects keep the order in which they were added.</summary>
+    public object this[int position] => _items[position];
+
+    public bool Contains(object value) => _length == 0 ? ContainsUnindexed(value) : SlotOf(value) != 0;
 
     /// <returns>False if the set already has the object.</returns>
     public bool Add(object value)
@@ -41,13 +48,21 @@ internal sealed class IdentitySet
         _length = 0;
     }
 
-    private bool AddUnindexed(object value)
+    private bool ContainsUnindexed(object value)
     {
         foreach (object item in _items)
         {
             if (item == value)
-                return false;
+                return true;
         }
+
+        return false;
+    }
+
+    private bool AddUnindexed(object value)
+    {
+        if (ContainsUnindexed(value))
+            return false;
 
         _items.Add(value);
         return true;
@@ -56,7 +71,7 @@ internal sealed class IdentitySet
     private ref int SlotOf(object value)
     {
         int at = (int)(
-            Sightings.Scatter(RuntimeHelpers.GetHashCode(value)) >> (32 - BitOperations.Log2((uint)_length))
+            Hashing.Scatter(RuntimeHelpers.GetHashCode(value)) >> (32 - BitOperations.Log2((uint)_length))
         );
         while (_index[at] != 0 && _items[_index[at] - 1] != value)
             at = (at + 1) & (_length - 1);

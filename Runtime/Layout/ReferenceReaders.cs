@@ -4,7 +4,7 @@ using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
-namespace MemTrace.Hosting;
+namespace MemTrace;
 
 /// <summary>Passes the references in an object, or in the array element at an index, to a visitor.</summary>
 internal delegate void ReferenceReader(object owner, nint index, IReferenceVisitor visitor);

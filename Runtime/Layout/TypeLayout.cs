@@ -1,0 +1,65 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace MemTrace;
+
+/// <summary>The size and the references of the objects of one type. Immutable.</summary>
+internal class TypeLayout
+{
+    private readonly long _objectBytes;
+
+    // Zero unless the type is an array.
+    private readonly int _elementBytes;
+
+    public TypeLayout(Type type, bool mayCompile)
+    {
+        FieldInfo[] fields = mayCompile ? [.. HeapLayout.FieldsOf(type)] : [];
+        Type? element = type.GetElementType();
+        _elementBytes = element is null ? 0 : HeapLayout.OfField(element);
+        _objectBytes = HeapLayout.OfObject(
+            type.IsValueType ? HeapLayout.OfField(type) : fields.Sum(field => HeapLayout.OfField(field.FieldType))
+        );
+
+        if (mayCompile)
+        {
+            IsLeaf = element is null
+                ? !fields.Any(field => HeapLayout.HasReferences(field.FieldType))
+                : !HeapLayout.HasReferences(element);
+            Reader = IsLeaf ? null : CompileReader(type);
+        }
+        else
+        {
+            // Native AOT keeps no reliable list of fields.
+            IsLeaf = type == typeof(string) || IsKnownScalar(element ?? type);
+            if (type.IsAssignableTo(typeof(object[])))
+                Reader = static (array, index, visitor) => visitor.Visit(((object?[])array)[index]);
+        }
+    }
+
+    /// <summary>Whether its objects refer to no others.</summary>
+    public bool IsLeaf { get; }
+
+    public bool IsArray => _elementBytes != 0;
+
+    /// <summary>Null for a leaf, and if the references cannot be read.</summary>
+    public ReferenceReader? Reader { get; }
+
+    /// <summary>The bytes of the object itself.</summary>
+    public long BytesOf(object value) =>
+        value is string text ? HeapLayout.OfString(text)
+        : IsArray ? HeapLayout.OfArray(((Array)value).LongLength, _elementBytes)
+        : _objectBytes;
+
+    // The Native AOT compiler recognizes the guard only if it stands alone.
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
+    private static ReferenceReader? CompileReader(Type type) =>
+        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Compile(type) : null;
+
+
+    private static bool IsKnownScalar(Type type) =>
+        (type.IsValueType && Type.GetTypeCode(type) != TypeCode.Object)
+        || type == typeof(Guid)
+        || type == typeof(TimeSpan)
+        || type == typeof(DateTimeOffset);
+}
