@@ -61,6 +61,21 @@ public sealed class LargeValueTests : CacheTest
     }
 
     [Fact]
+    public void SampleThatIsFarTooHigh_EvictsNothing()
+    {
+        Root.LimitBytes = 128_000_000;
+        for (int key = 0; key < 100; key++)
+            Cache.Set(key, new byte[1_000_000]);
+        byte[][] parents = [.. Enumerable.Range(0, 5000).Select(_ => new byte[1000])];
+
+        Cache.Set("key", new Random(1).GetItems(parents, 100_000));
+        TickUntil(() => Cache.Count <= 100 || Root.TotalBytes > 105_000_000);
+
+        Assert.Equal(101, Cache.Count);
+        Assert.InRange(Root.PeakBytes, 105_000_000, 107_000_000);
+    }
+
+    [Fact]
     public void FastWritesOfLongChains_StayNearTheLimit()
     {
         Root.LimitBytes = 15_000_000;

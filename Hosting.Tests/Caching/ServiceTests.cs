@@ -66,6 +66,18 @@ public sealed class ServiceTests : CacheTest
     }
 
     [Fact]
+    public void ConfigurationOrCache_IsLogged_UnlessItIsASingleton()
+    {
+        Cache.Set("shared", (Cache, Provider.GetRequiredService<IConfiguration>().GetSection("a")));
+        Assert.Empty(LoggedEvents);
+
+        Cache.Set("configuration", Tuple.Create(new ConfigurationBuilder().AddInMemoryCollection().Build()));
+        Cache.Set("cache", Tuple.Create(new MemoryCache(new MemoryCacheOptions())));
+
+        Assert.Equal(["SizeGuessed", "SizeGuessed"], LoggedEvents);
+    }
+
+    [Fact]
     public void InAnotherContainer_SingletonsAreKnownByType_AndLogged()
     {
         Services.AddSingleton<Table<int>>();

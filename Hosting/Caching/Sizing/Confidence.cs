@@ -9,6 +9,6 @@ internal enum Confidence : byte
     /// <summary>Collections were sampled. The result is good enough until the timer has time for a long walk.</summary>
     Sampled,
 
-    /// <summary>The walk was cut off, or a sample alone would keep the value out of the cache. A long walk is urgent.</summary>
+    /// <summary>The walk was cut off, or a sample would take much of the limit. A long walk is urgent.</summary>
     Doubtful,
 }

@@ -106,7 +106,7 @@ internal sealed class ObjectWalk(
         if (shape.Role == ServiceRole.Infrastructure || IsSingleton(value, shape))
             return true;
 
-        bool isPresumed = shape.Role == ServiceRole.Request || singletons.IsPresumed(shape.Type);
+        bool isPresumed = shape.Role == ServiceRole.Opaque || singletons.IsPresumed(shape.Type);
         if (isPresumed || shape.Role == ServiceRole.Scope)
             _state.UnclearService ??= shape.Type;
         return isPresumed;

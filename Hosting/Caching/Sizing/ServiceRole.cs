@@ -14,6 +14,9 @@ internal enum ServiceRole
     /// <summary>A service scope. It keeps what it has made after its disposal, so it counts unless it is the root.</summary>
     Scope,
 
-    /// <summary>An HTTP request. It leads to the whole server, so what the cache keeps of it cannot be counted.</summary>
-    Request,
+    /// <summary>
+    /// An HTTP request, a configuration or a cache. It can have much data, but also leads to the whole server. So what a
+    /// value keeps of it cannot be counted, which is logged unless it is a singleton.
+    /// </summary>
+    Opaque,
 }

@@ -12,12 +12,12 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
     private static readonly Type[] s_hostInfrastructure =
     [
         typeof(IKeyedServiceProvider),
-        typeof(IConfigurationRoot),
         typeof(ILogger),
         typeof(ILoggerFactory),
-        typeof(IMemoryCache),
         typeof(ICacheEntry),
     ];
+
+    private static readonly Type[] s_opaque = [typeof(HttpContext), typeof(IConfigurationRoot), typeof(IMemoryCache)];
 
     private readonly HashSet<Type> _singletons =
     [
@@ -33,8 +33,8 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
     {
         if (type.IsAssignableTo(typeof(IServiceScope)) && type.Assembly == typeof(ServiceProvider).Assembly)
             return ServiceRole.Scope;
-        if (type.IsAssignableTo(typeof(HttpContext)))
-            return ServiceRole.Request;
+        if (Array.Exists(s_opaque, type.IsAssignableTo))
+            return ServiceRole.Opaque;
         if (Infrastructure.Includes(type) || Array.Exists(s_hostInfrastructure, type.IsAssignableTo))
             return ServiceRole.Infrastructure;
 

@@ -18,7 +18,8 @@ internal sealed class TypeShape : TypeLayout
     private long _searches;
     private long _nextSearchAt;
 
-    public TypeShape(Type type, ServiceTypes services, bool mayCompile) : base(type, mayCompile)
+    public TypeShape(Type type, ServiceTypes services, bool mayCompile)
+        : base(type, mayCompile)
     {
         (Type, IsCollectible) = (type, type.IsCollectible);
         Role = services.RoleOf(type);

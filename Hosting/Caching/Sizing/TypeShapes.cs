@@ -16,9 +16,7 @@ internal sealed class TypeShapes(ServiceTypes services, bool mayCompile)
 
     private TypeShape OfType(Type type)
     {
-        ref TypeShape? recent = ref _recent[
-            Hashing.Scatter(type.TypeHandle.Value.GetHashCode()) >> (32 - RecentBits)
-        ];
+        ref TypeShape? recent = ref _recent[Hashing.Scatter(type.TypeHandle.Value.GetHashCode()) >> (32 - RecentBits)];
         if (recent is { } known && ReferenceEquals(known.Type, type))
             return known;
 
