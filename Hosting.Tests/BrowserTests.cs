@@ -44,6 +44,14 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync("#tree > li > .row", odd.Name);
         odd.Add(2048);
         await ShowsAsync("#parts", "added 2.0 KiB");
+        using (odd.Watch(this, _ => new byte[1000]))
+        using (odd.Gauge(this, _ => -1))
+        {
+            odd.Measure();
+            await ShowsAsync("#tree", "measured 1.0 KiB");
+            await ShowsAsync("#tree", "Incomplete");
+        }
+
         Assert.Empty(errors);
 
         App.Services.GetRequiredService<MemoryPressure>().Register(cache);

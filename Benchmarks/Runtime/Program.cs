@@ -5,6 +5,7 @@ Dictionary<string, Action> tables = new()
     ["apply"] = ApplyTable.Print,
     ["threads"] = ThreadTable.Print,
     ["pools"] = PoolTable.Print,
+    ["watch"] = WatchTable.Print,
 };
 if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)
 {

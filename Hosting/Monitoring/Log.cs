@@ -181,4 +181,12 @@ internal static partial class Log
         "TracedMemoryCacheOptions.SizeOf failed for a '{Type}' that is already cached. Its size is estimated instead."
     )]
     public static partial void SizeOfFailed(this ILogger logger, Type type, Exception exception);
+
+    [LoggerMessage(
+        20,
+        LogLevel.Warning,
+        "MemoryTrace.Default has {Bytes} bytes, which this host's limits and memory page do not include. "
+            + "Set MemTraceOptions.UsesDefaultTrace to include them."
+    )]
+    public static partial void DefaultTraceUnused(this ILogger logger, long bytes);
 }

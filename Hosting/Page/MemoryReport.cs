@@ -50,7 +50,8 @@ internal readonly record struct TreeNode(
     MemoryTraceStatistics Own,
     TreeNode[] Children,
     int OmittedChildren,
-    long OmittedBytes
+    long OmittedBytes,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsIncomplete
 );
 
 internal sealed record LargeNode(string[] Path, long OwnBytes);

@@ -27,10 +27,12 @@ internal sealed class TreeSummary
         IReadOnlyList<MemoryTrace> children = node.GetChildren();
         PriorityQueue<TreeNode, long>? kept = null;
         Int128 bytesBelow = 0;
+        bool isIncomplete = own.IsIncomplete;
         foreach (MemoryTrace child in children)
         {
             TreeNode read = Read(child, levels - 1);
             bytesBelow += read.TotalBytes;
+            isIncomplete |= read.IsIncomplete;
             if (levels > 0)
                 KeepIfLarge(kept ??= new(), read, read.TotalBytes);
         }
@@ -43,7 +45,8 @@ internal sealed class TreeSummary
             own,
             shown,
             children.Count - shown.Length,
-            long.CreateSaturating(shown.Aggregate(bytesBelow, (rest, child) => rest - child.TotalBytes))
+            long.CreateSaturating(shown.Aggregate(bytesBelow, (rest, child) => rest - child.TotalBytes)),
+            isIncomplete
         );
     }
 

@@ -4,10 +4,10 @@
  * These mirror MemoryReport.cs.
  * @typedef {{ parts: Record<string, number>, addedBytes: number, reservedBytes: number, rentedBytes: number,
  *   totalBytes: number, hits: number, misses: number, waitingRequests: number, refusedRequests: number,
- *   canceledRequests: number }} Statistics
+ *   canceledRequests: number, measuredBytes?: number, isIncomplete?: boolean }} Statistics
  * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics }} Sample
  * @typedef {{ name: string, totalBytes: number, limitBytes: number | null, own: Statistics, children: TreeNode[],
- *   omittedChildren: number, omittedBytes: number }} TreeNode
+ *   omittedChildren: number, omittedBytes: number, isIncomplete?: boolean }} TreeNode
  * @typedef {{ filePath: string, lineNumber: number, bytes: number, ageSeconds: number }} Place
  * @typedef {Place & { copies: number, unreportedCopies: number, entries: number }} Site
  * @typedef {Place & { path: string[], nodes: number, count: number, collectedCount: number,
@@ -39,6 +39,7 @@ const meanings = {
     reserved: "Reservations",
     rented: "Buffers from traced pools",
     added: "Bytes that were added as a number",
+    measured: "Gauges and watched fields, at their last reading",
 };
 const parts = Object.keys(meanings);
 
@@ -87,7 +88,8 @@ const count = (number, one, many) => `${number.toLocaleString("en")} ${number ==
 
 /** @type {(trace: Statistics, part: string) => number} */
 const bytesOf = (trace, part) =>
-    trace.parts[part] ?? { added: trace.addedBytes, reserved: trace.reservedBytes, rented: trace.rentedBytes }[part];
+    trace.parts[part] ??
+    { added: trace.addedBytes, reserved: trace.reservedBytes, rented: trace.rentedBytes, measured: trace.measuredBytes ?? 0 }[part];
 
 /** @type {(path: string[]) => string} */
 const query = (path) => new URLSearchParams(path.map((name) => ["node", name])).toString();
@@ -165,7 +167,7 @@ function showProcess({ history, current, source, limitBytes }) {
         ["heap", samples.map((sample) => sample.heapBytes)],
         ["trace", samples.map((sample) => sample.trace.totalBytes)],
     ];
-    if (measured) totals.unshift(["measured", samples.map((sample) => sample.usedBytes)]);
+    if (measured) totals.unshift(["usage", samples.map((sample) => sample.usedBytes)]);
     const limit = measured ? limitBytes : null;
     /** @type {[string, number][]} */
     const keys = totals.map(([name, bytes]) => [name, bytes[bytes.length - 1]]);
@@ -189,7 +191,7 @@ function showFigures({ current, source, limitBytes, traceLimitBytes, level, isSt
     const lookups = trace.hits + trace.misses;
     const measured = sources[source];
     fill("figures", [
-        figure("Trace", size(trace.totalBytes), of(traceLimitBytes)),
+        figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
         ...(measured ? [figure(measured, size(usedBytes), of(limitBytes))] : []),
         figure(
             "Pressure",
@@ -238,6 +240,7 @@ function treeItem(node, path, fullBytes) {
         ),
         element("div", { class: "bar" }, ...segments),
         small(own.map(({ name, bytes }) => `${name} ${size(bytes)}`).join(", ")),
+        node.isIncomplete ? element("div", { class: "High" }, "Incomplete: a gauge or watched field was not read in full") : "",
         element("ul", {}, ...children),
     );
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -43,10 +44,32 @@ Expect(1, root.FindHolders().Count, "rented");
 pool.Return(rented);
 Expect(1, root.Remove("pool") ? 1 : 0, "removed");
 Expect(0, root.TotalBytes, "in the end");
+using (ExecutionContext.SuppressFlow())
+using (MemoryTrace.Default.Gauge(root, _ => 7))
+{
+    MemoryTrace.Default.Measure();
+    Expect(7, Usage(), "gauge");
+}
+
+WatchField();
 Console.WriteLine($".NET {Environment.Version} {(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
 return failures;
 
 MemoryParts Parts() => root.Child("raft").Snapshot().Parts;
+
+[UnconditionalSuppressMessage("AOT", "IL3050", Justification = "Tests what happens if the warning is ignored.")]
+void WatchField()
+{
+    var allocated = GC.GetAllocatedBytesForCurrentThread();
+    var rows = new (long?, ReadOnlyMemory<byte>?, DayOfWeek)[] { default, (1, new byte[1000], default) };
+    var numbers = new long?[10];
+    var field = new object[] { rows, numbers };
+    var cost = GC.GetAllocatedBytesForCurrentThread() - allocated;
+    root.Child("watched").Watch(field);
+    root.Measure();
+    Expect(RuntimeFeature.IsDynamicCodeSupported ? cost : -1, root.Snapshot().IsIncomplete ? -1 : root.TotalBytes, "watched");
+    GC.KeepAlive(field);
+}
 
 void Expect(long expected, long actual, string what)
 {

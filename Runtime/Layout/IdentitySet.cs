@@ -70,9 +70,7 @@ internal sealed class IdentitySet
 
     private ref int SlotOf(object value)
     {
-        int at = (int)(
-            Hashing.Scatter(RuntimeHelpers.GetHashCode(value)) >> (32 - BitOperations.Log2((uint)_length))
-        );
+        int at = (int)(Hashing.Scatter(RuntimeHelpers.GetHashCode(value)) >> (32 - BitOperations.Log2((uint)_length)));
         while (_index[at] != 0 && _items[_index[at] - 1] != value)
             at = (at + 1) & (_length - 1);
         return ref _index[at];

@@ -56,7 +56,6 @@ internal class TypeLayout
     private static ReferenceReader? CompileReader(Type type) =>
         RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Compile(type) : null;
 
-
     private static bool IsKnownScalar(Type type) =>
         (type.IsValueType && Type.GetTypeCode(type) != TypeCode.Object)
         || type == typeof(Guid)

@@ -10,8 +10,8 @@ public sealed partial class MemoryTrace
 
     /// <summary>
     /// Removes a child and everything below it, for example after a group is destroyed. This node keeps the child's peak
-    /// and its metric counters. Nothing can be charged to the removed nodes any more. <see cref="Child"/> makes a new node
-    /// of that name.
+    /// and its metric counters. Nothing can be charged to the removed nodes any more, so their gauges and watches end.
+    /// <see cref="Child"/> makes a new node of that name.
     /// </summary>
     /// <param name="name">The child's name.</param>
     /// <returns>False if there is no such child.</returns>
@@ -58,7 +58,7 @@ public sealed partial class MemoryTrace
     private InvalidOperationException InUse() =>
         new(
             $"The node '{Name}' cannot be removed: it has {TotalBytes} bytes, or a request waits to reserve there. "
-                + "Release its caches, copies, reservations and rented buffers first."
+                + "Release its caches, copies, reservations, rented buffers, gauges and watched fields first."
         );
 
     // A cache stays attached to a node after the copies that were reported there are released.

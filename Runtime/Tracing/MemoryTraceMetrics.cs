@@ -8,7 +8,7 @@ namespace MemTrace;
 /// </summary>
 /// <remarks>
 /// <list type="table">
-/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>, reservations the part <c>reserved</c>, and buffers of traced pools the part <c>rented</c>.</description></item>
+/// <item><term><c>memtrace.usage</c></term><description>Bytes, by <c>trace</c> and <c>part</c>; bytes charged as a number are the part <c>added</c>, reservations the part <c>reserved</c>, buffers of traced pools the part <c>rented</c>, and gauges and watched fields the part <c>measured</c>.</description></item>
 /// <item><term><c>memtrace.cache.hits</c>, <c>memtrace.cache.misses</c></term><description>Lookups, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.cache.evictions</c></term><description>Evicted entries, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.limit</c>, <c>memtrace.rejections</c></term><description>What a <see cref="MemoryPressure"/> allows, in bytes, once it has found a limit, and how often it turned something away, by the root's <c>trace</c>.</description></item>
@@ -56,6 +56,7 @@ public sealed class MemoryTraceMetrics : IDisposable
     {
         ArgumentNullException.ThrowIfNull(root);
         ArgumentOutOfRangeException.ThrowIfNegative(depth);
+        if (root.Parent is null) root.EnsureTree().NoteRootMetrics();
         _rootName = root.Name;
         _scrape = new MetricScrape(new MetricSeries(root, depth));
         _pressure = pressure;
@@ -133,13 +134,14 @@ public sealed class MemoryTraceMetrics : IDisposable
     private List<Measurement<long>> Usage()
     {
         var measurements = new List<Measurement<long>>();
-        foreach (var (path, reading, _, hasReserved, hasRented) in Read(UsageName))
+        foreach (var (path, reading, _, hasReserved, hasRented, hasMeasured) in Read(UsageName))
         {
             for (var part = 0; part < MemoryParts.Count; part++)
                 measurements.Add(Measure(path, MemoryParts.Names[part], reading.Parts[(MemoryPart)part]));
             measurements.Add(Measure(path, "added", reading.Added));
             if (hasReserved) measurements.Add(Measure(path, "reserved", reading.Claims.Reserved));
             if (hasRented) measurements.Add(Measure(path, "rented", reading.Claims.Rented));
+            if (hasMeasured) measurements.Add(Measure(path, "measured", reading.Claims.Measured));
         }
 
         return measurements;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace MemTrace;
 
@@ -10,12 +11,14 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 
     private Dictionary<string, MemoryTraceSnapshot>? _childrenByName;
 
-    internal MemoryTraceSnapshot(string name, long ownBytes, MemoryParts parts, IReadOnlyList<MemoryTraceSnapshot> children)
+    internal MemoryTraceSnapshot(string name, long ownBytes, MemoryParts parts, IReadOnlyList<MemoryTraceSnapshot> children, Sample measured = default)
     {
         Name = name;
         OwnBytes = ownBytes;
         Parts = parts;
         Children = children;
+        MeasuredBytes = measured.Bytes;
+        IsIncomplete = measured.IsIncomplete || children.Any(child => child.IsIncomplete);
         TotalBytes = long.CreateSaturating(children.Aggregate((Int128)ownBytes, (sum, child) => sum + child.TotalBytes));
     }
 
@@ -27,6 +30,14 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 
     /// <summary>The bytes charged at the node and below.</summary>
     public long TotalBytes { get; }
+
+    /// <summary>The part of <see cref="OwnBytes"/> that gauges and watched fields had at their last reading.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long MeasuredBytes { get; }
+
+    /// <summary>Whether a gauge or a watched field at the node or below could not be read in full.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsIncomplete { get; }
 
     /// <summary>What caches and reported copies charge to the node, part by part. The parts also stand among the children.</summary>
     public MemoryParts Parts { get; }
@@ -50,12 +61,14 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
         var children = Children
             .Select(child => child.Since(earlier.Child(child.Name) ?? Nothing(child.Name)))
             .Concat(earlier.Children.Where(child => Child(child.Name) is null).Select(child => Nothing(child.Name).Since(child)));
-        return new MemoryTraceSnapshot(Name, OwnBytes - earlier.OwnBytes, Parts - earlier.Parts, [.. children]);
+        var measured = new Sample(MeasuredBytes - earlier.MeasuredBytes, IsIncomplete || earlier.IsIncomplete);
+        return new MemoryTraceSnapshot(Name, OwnBytes - earlier.OwnBytes, Parts - earlier.Parts, [.. children], measured);
     }
 
     /// <summary>Whether both have the same nodes with the same numbers.</summary>
     public bool Equals(MemoryTraceSnapshot? other) =>
-        other is not null && Name == other.Name && OwnBytes == other.OwnBytes && Parts == other.Parts && Children.SequenceEqual(other.Children);
+        other is not null && Name == other.Name && OwnBytes == other.OwnBytes && Parts == other.Parts && Children.SequenceEqual(other.Children)
+        && MeasuredBytes == other.MeasuredBytes && IsIncomplete == other.IsIncomplete;
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as MemoryTraceSnapshot);
@@ -76,7 +89,7 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
         return text.ToString();
     }
 
-    /// <summary>The tree as JSON: objects with <c>name</c>, <c>ownBytes</c>, <c>totalBytes</c> and, where there are any, <c>children</c>.</summary>
+    /// <summary>The tree as JSON: objects with <c>name</c>, <c>ownBytes</c>, <c>totalBytes</c> and, where there are any, <c>measuredBytes</c>, <c>isIncomplete</c> and <c>children</c>.</summary>
     /// <param name="indented">Whether to lay it out over lines.</param>
     public string ToJson(bool indented = false)
     {
@@ -94,6 +107,8 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
         writer.WriteString("name", Name);
         writer.WriteNumber("ownBytes", OwnBytes);
         writer.WriteNumber("totalBytes", TotalBytes);
+        if (MeasuredBytes != 0) writer.WriteNumber("measuredBytes", MeasuredBytes);
+        if (IsIncomplete) writer.WriteBoolean("isIncomplete", true);
         if (Children.Count != 0)
         {
             writer.WriteStartArray("children");
@@ -113,7 +128,8 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 
     private void Collect(List<(string Label, long Bytes)> lines, string branch, string indent)
     {
-        lines.Add((branch + string.Concat(Name.Select(Printable)), TotalBytes));
+        var note = IsIncomplete ? " (incomplete)" : MeasuredBytes != 0 ? " (measured)" : "";
+        lines.Add((branch + string.Concat(Name.Select(Printable)) + note, TotalBytes));
         for (var at = 0; at < Children.Count; at++)
         {
             var isLast = at == Children.Count - 1;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace MemTrace;
 
 /// <summary>The counters of a trace node, from <see cref="MemoryTrace.GetStatistics"/>.</summary>
@@ -19,8 +21,17 @@ public readonly struct MemoryTraceStatistics
     /// <summary>The bytes of buffers that are rented from traced pools.</summary>
     public long RentedBytes => _reading.Claims.Rented;
 
+    /// <summary>The bytes of gauges and watched fields, as of their last reading.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long MeasuredBytes => _reading.Claims.Measured;
+
+    /// <summary>Whether a gauge or a watched field could not be read in full.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsIncomplete => _reading.Claims.IsIncomplete;
+
     /// <summary>All bytes, or <see cref="long.MaxValue"/> if the sum is larger.</summary>
-    public long TotalBytes => long.CreateSaturating((Int128)Parts.Total + AddedBytes + ReservedBytes + RentedBytes);
+    public long TotalBytes =>
+        long.CreateSaturating((Int128)Parts.Total + AddedBytes + ReservedBytes + RentedBytes + MeasuredBytes);
 
     /// <summary>How many lookups of entries or terms the caches have served.</summary>
     public long Hits => _reading.Counts.Hits;

@@ -73,8 +73,18 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
         }
 
         readings[0] = readings[0] with { Claims = atRoot };
-        return [.. all.Zip(readings, (series, reading) => series.Publish(reading))];
+        return [.. all.Zip(readings, (series, reading) => series.Publish(AdmitMeasured(series, reading)))];
     }
+
+    // The root has no series set aside for measured bytes. Those that get none count as added at their own node.
+    private TraceReading AdmitMeasured(NodeSeries series, TraceReading reading) =>
+        reading.Claims.Measured == 0 || _budget.TryAdmitPart(series.Path, "measured")
+            ? reading
+            : reading with
+            {
+                Added = Saturating.Add(reading.Added, reading.Claims.Measured),
+                Claims = reading.Claims with { Measured = 0 },
+            };
 
     // A node that replaces one of the same name between two scrapes continues its series, which must not fall.
     private void Start(MemoryTrace node, NodeSeries parent, Dictionary<string, NodeSeries> ended)
@@ -114,6 +124,7 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
     {
         private bool _hasReserved;
         private bool _hasRented;
+        private bool _hasMeasured;
 
         public MemoryTrace Node => node;
 
@@ -132,7 +143,8 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
             Published = LastRead + Offset;
             _hasReserved |= reading.Claims.Reserved != 0;
             _hasRented |= reading.Claims.Rented != 0;
-            return new NodeMetrics(path, reading, Published, _hasReserved, _hasRented);
+            _hasMeasured |= reading.Claims.Measured != 0;
+            return new NodeMetrics(path, reading, Published, _hasReserved, _hasRented, _hasMeasured);
         }
     }
 }

@@ -6,12 +6,14 @@ namespace MemTrace;
 /// <param name="Events">The counters.</param>
 /// <param name="HasReserved">Whether a scrape has seen reserved bytes here, so that this part has a series.</param>
 /// <param name="HasRented">The same for rented bytes.</param>
+/// <param name="HasMeasured">The same for measured bytes.</param>
 internal sealed record NodeMetrics(
     string Path,
     TraceReading Reading,
     EventCounts Events,
     bool HasReserved,
-    bool HasRented
+    bool HasRented,
+    bool HasMeasured
 );
 
 /// <summary>The counters of a reading that never fall.</summary>

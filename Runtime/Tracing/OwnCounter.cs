@@ -9,7 +9,7 @@ internal struct OwnCounter(Quota[] quotas)
 {
     public Gate Gate;
 
-    /// <summary>Null until the node has its first reservation or pool.</summary>
+    /// <summary>Null until the node has its first reservation, pool, gauge or watched field.</summary>
     public NodeClaims? Claims;
 
     private long _added;
@@ -44,6 +44,15 @@ internal struct OwnCounter(Quota[] quotas)
         return reading;
     }
 
+    /// <summary>The bytes that count toward limits. It takes the gate itself.</summary>
+    public long ReadLimitedBytes()
+    {
+        Gate.Enter();
+        long bytes = Bytes - (Claims?.ExemptBytes ?? 0) - (Claims?.Measured?.ExemptBytes ?? 0);
+        Gate.Exit();
+        return bytes;
+    }
+
     /// <summary>Adds bytes that the quotas already count.</summary>
     public void AddGranted(long bytes) => Volatile.Write(ref _added, _added + bytes);
 
@@ -56,5 +65,10 @@ internal struct OwnCounter(Quota[] quotas)
         quota.Counter.Add(Claims?.ReservedBytes ?? 0);
         quota.Counter.Add(Claims is null ? 0 : Claims.RentedBytes - Claims.ExemptBytes);
         quota.AddExempt(Claims?.ExemptBytes ?? 0);
+        if (Claims?.Measured is { } measured)
+        {
+            quota.Counter.Add(measured.Bytes - measured.ExemptBytes);
+            quota.AddExempt(measured.ExemptBytes);
+        }
     }
 }

@@ -54,12 +54,16 @@ internal sealed class TreeReading
     {
         private long _addedBytes;
         private MemoryParts _parts;
+        private Sample _measured;
 
         private string Name => trace.Name;
 
         public void Read()
         {
+            trace.Own.Gate.Enter();
             _addedBytes = trace.Own.Bytes;
+            if (trace.Own.Claims?.Measured is { } measured) _measured = new Sample(measured.Bytes, measured.IsIncomplete);
+            trace.Own.Gate.Exit();
             foreach (var one in charges) _parts += one.Read();
             foreach (var child in children) child.Read();
         }
@@ -78,7 +82,7 @@ internal sealed class TreeReading
 
             foreach (var child in children)
                 if (!MemoryParts.Names.Contains(child.Name)) all.Add(child.ToSnapshot(0));
-            return new MemoryTraceSnapshot(Name, Saturating.Add(_addedBytes, partBytes), _parts, all);
+            return new MemoryTraceSnapshot(Name, Saturating.Add(_addedBytes, partBytes), _parts, all, _measured);
         }
     }
 }

@@ -7,6 +7,14 @@ internal sealed class TreeState
     private readonly HashSet<CopyLedger> _disposedCaches = [];
     private readonly Lock _lock = new();
 
+    // Null until the first registration.
+    private volatile GaugeSampler? _gauges;
+    private volatile WatchSampler? _watches;
+
+    // The metrics of the default root, and how many were created for this root, with those.
+    private volatile MemoryTraceMetrics? _offeredMetrics;
+    private int _metricsCount;
+
     public ReservationQueue Reservations { get; } = new();
 
     public TreeCaches Caches { get; } = new();
@@ -18,14 +26,52 @@ internal sealed class TreeState
     /// <summary>The time for stalls, in milliseconds.</summary>
     public Func<long> Clock { get; set; } = static () => Environment.TickCount64;
 
+    /// <summary>The timers for gauges and watched fields.</summary>
+    public TimeProvider Timers { get; set; } = TimeProvider.System;
+
     /// <summary>After this time, no limit remembers a refused or canceled request.</summary>
     public long FailuresExpireAt { get; set; } = long.MinValue;
 
-    /// <summary>Whether the tree has had a pool whose bytes do not count toward limits.</summary>
-    public bool HasExemptPool { get; set; }
+    /// <summary>Whether the tree has had a pool or a watched field whose bytes do not count toward limits.</summary>
+    public bool HasExemptBytes { get; set; }
 
     /// <summary>Held while a node's counts move to its parent. It is taken before any gate.</summary>
     public Lock Removal { get; } = new();
+
+    public GaugeSampler EnsureGauges()
+    {
+        if (_gauges is null)
+            Interlocked.CompareExchange(ref _gauges, new GaugeSampler(Timers), null);
+        return _gauges;
+    }
+
+    public WatchSampler EnsureWatches(MemoryTrace root)
+    {
+        HasExemptBytes = true;
+        if (_watches is null)
+            Interlocked.CompareExchange(ref _watches, new WatchSampler(root, Timers), null);
+        return _watches;
+    }
+
+    public void Measure()
+    {
+        _gauges?.Read();
+        _watches?.Read();
+    }
+
+    /// <summary>Keeps these metrics until the root gets others. Together they would publish each byte twice.</summary>
+    public void OfferMetrics(MemoryTraceMetrics metrics)
+    {
+        Interlocked.Exchange(ref _offeredMetrics, metrics);
+        if (Volatile.Read(ref _metricsCount) > 1)
+            metrics.Dispose();
+    }
+
+    public void NoteRootMetrics()
+    {
+        Interlocked.Increment(ref _metricsCount);
+        _offeredMetrics?.Dispose();
+    }
 
     /// <summary>The disposed caches that still have outstanding copies.</summary>
     public CopyLedger[] DisposedCaches()

@@ -11,8 +11,10 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
 
     public long CollectedBuffers { get; init; }
 
-    /// <summary>The part of <see cref="Rented"/> that counts toward no limit.</summary>
-    public long Exempt { get; init; }
+    /// <summary>The bytes of gauges and watched fields.</summary>
+    public long Measured { get; init; }
+
+    public bool IsIncomplete { get; init; }
 
     public TimeSpan LongestStall { get; init; }
 
@@ -28,7 +30,8 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
             InvalidReturns = left.InvalidReturns + right.InvalidReturns,
             Canceled = left.Canceled + right.Canceled,
             CollectedBuffers = left.CollectedBuffers + right.CollectedBuffers,
-            Exempt = left.Exempt + right.Exempt,
+            Measured = Saturating.Add(left.Measured, right.Measured),
+            IsIncomplete = left.IsIncomplete || right.IsIncomplete,
             LongestStall = left.LongestStall > right.LongestStall ? left.LongestStall : right.LongestStall,
         };
 }

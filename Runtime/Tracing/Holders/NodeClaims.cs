@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>The reservations, rented buffers and waiting requests of one node. Thread-safe.</summary>
+/// <summary>The reservations, rented buffers, measured bytes and waiting requests of one node. Thread-safe.</summary>
 /// <remarks>
 /// It uses the gate of the node's <see cref="OwnCounter"/>, and allocates nothing inside it. A reservation that fits at
 /// once needs no other lock than the gates of the quotas.
@@ -15,6 +15,7 @@ internal sealed class NodeClaims(MemoryTrace node)
     private long _invalidReturns;
     private long _canceledRequests;
     private long _collectedBuffers;
+    private volatile MeasuredCounter? _measured;
 
     public MemoryTrace Node => node;
 
@@ -22,7 +23,10 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     public long RentedBytes => Volatile.Read(ref _rentedBytes);
 
-    public long Bytes => Saturating.Add(ReservedBytes, RentedBytes);
+    /// <summary>Null until the node has a gauge or a watched field.</summary>
+    public MeasuredCounter? Measured => _measured;
+
+    public long Bytes => long.CreateSaturating((Int128)ReservedBytes + RentedBytes + (_measured?.Bytes ?? 0));
 
     /// <summary>The rented bytes that count toward no limit. Used inside the gate.</summary>
     public long ExemptBytes { get; private set; }
@@ -119,6 +123,22 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     public void Wake() => Quota.WakeAll(node.Own.Quotas);
 
+    public MeasuredCounter EnsureMeasured()
+    {
+        if (_measured is null)
+            Interlocked.CompareExchange(ref _measured, new MeasuredCounter(node), null);
+        return _measured;
+    }
+
+    /// <summary>Applies a change of <see cref="MemoryTrace.LimitsWatchedBytes"/>.</summary>
+    public void SettleMeasured()
+    {
+        Gate.Enter();
+        _measured?.Settle();
+        Gate.Exit();
+        Wake();
+    }
+
     /// <summary>Lists a request. A limit that is added after this call finds it here.</summary>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
     public void AddWaiter(ReservationRequest request)
@@ -186,7 +206,8 @@ internal sealed class NodeClaims(MemoryTrace node)
             InvalidReturns = Volatile.Read(ref _invalidReturns),
             Canceled = Volatile.Read(ref _canceledRequests),
             CollectedBuffers = Volatile.Read(ref _collectedBuffers),
-            Exempt = ExemptBytes,
+            Measured = _measured?.Bytes ?? 0,
+            IsIncomplete = _measured is { IsIncomplete: true },
         };
         Gate.Exit();
         return counts;

@@ -1,0 +1,144 @@
+using System.ComponentModel.Design;
+using System.Runtime.CompilerServices;
+
+namespace MemTrace.Tests.Measuring;
+
+public sealed class WatchTests : MeasuringTest
+{
+    private const int PairBytes = 40;
+
+    [Theory]
+    [InlineData(WatchKind.Cache, PairBytes + BlockBytes)]
+    [InlineData(WatchKind.CountedCache, 0)]
+    public void Holders_HaveOnlyWhatTheCacheHasDropped(WatchKind kind, long cacheBytes)
+    {
+        object?[] cache = [Block(), Block()];
+        Watch("list", new[] { cache[0], null });
+        Watch("current", cache[1]);
+        Watch("cache", cache, kind);
+        Assert.Equal([PairBytes, 0], Measure("list", "current"));
+
+        cache[0] = null;
+        Assert.Equal([PairBytes + BlockBytes, 0, cacheBytes], Measure("list", "current", "cache"));
+
+        cache[1] = null;
+        Assert.Equal([BlockBytes], Measure("current"));
+    }
+
+    [Theory]
+    [InlineData(PayloadPolicy.Share)]
+    [InlineData(PayloadPolicy.Own)]
+    [InlineData(PayloadPolicy.Copy)]
+    public void EntryCache_AndItsReportedCopies_AreNotChargedAgain(PayloadPolicy policy)
+    {
+        using var cache = new EntryCache(Root.Child("cache"), new() { PayloadPolicy = policy, MaxIdleBytes = 0 });
+        cache.Append([new LogEntry(1, 1, 0, Block())]);
+        cache.MarkPersisted(1);
+        CachedEntries copy = cache.CopyRange(1, 2);
+        Watch("payload", copy[0].DataBuffer);
+        Assert.Equal([0], Measure("payload"));
+
+        Watch("copy", copy);
+        Root.Report(copy);
+        cache.Evict(EvictionScope.All);
+        Assert.Equal([0, 0], Measure("payload", "copy"));
+
+        copy.Dispose();
+        Assert.InRange(Measure("payload")[0], BlockBytes, BlockBytes + 24);
+    }
+
+    [Fact]
+    public void Walk_StopsAtOtherFieldsAndTheirOwners()
+    {
+        object[] owner = [Block(), Block()];
+        Watch("first", new[] { owner, owner[0] });
+        Root.Child("second").Watch(owner, self => self[0]);
+        Watch("again", owner[0]);
+        Watch("null", null);
+
+        Assert.Equal([PairBytes, BlockBytes, 0, 0], Measure("first", "second", "again", "null"));
+        Assert.False(Root.Snapshot().IsIncomplete);
+    }
+
+    [Fact]
+    public void Walk_StopsAtInfrastructure()
+    {
+        object[] stops =
+        [
+            Root,
+            Thread.CurrentThread,
+            Task.FromResult(Block()),
+            new Func<object>(Block().Clone),
+            new ServiceContainer(),
+        ];
+        Watch("a", stops);
+
+        Assert.Equal([24 + 8 * stops.Length], Measure("a"));
+    }
+
+    [Fact]
+    public void FieldThatCannotBeRead_IsIncomplete_AndOthersAreNot()
+    {
+        Root.Child("a").Watch(this, _ => throw new InvalidOperationException());
+        Watch("b", Task.FromResult(Block()));
+        Watch("c", Block());
+
+        Root.Measure();
+
+        Assert.Equal([true, true, false], Root.Snapshot().Children.Select(child => child.IsIncomplete));
+    }
+
+    [Fact]
+    public void Walk_FindsReferencesInStructs_AndRunsNoUserCode()
+    {
+        var pair = new InlineArray2<object>();
+        (pair[0], pair[1]) = (Block(), new Untouchable());
+        Watch("a", pair);
+
+        Assert.Equal([32 + BlockBytes + 24], Measure("a"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void WatchedBytes_CountTowardLimits_OnlyOnRequest(bool isLimitedFirst)
+    {
+        Root.LimitBytes = isLimitedFirst ? 100 : null;
+        Watch("a", Block());
+        Root.Child("a").Gauge(this, _ => 5);
+        Root.Measure();
+        Assert.Equal(5, Root.LimitedBytes);
+        Root.LimitBytes = 100;
+        Assert.True(Root.TryAdd(5));
+
+        Root.LimitsWatchedBytes = true;
+        Assert.Equal((BlockBytes + 10, BlockBytes + 10), (Root.LimitedBytes, Root.TotalBytes));
+        _ = Root.ReserveAsync(1, TestContext.Current.CancellationToken).AsTask();
+        Assert.Single(Root.FindWaiters());
+
+        Root.LimitsWatchedBytes = false;
+        Assert.Equal((11, BlockBytes + 11), (Root.LimitedBytes, Root.TotalBytes));
+    }
+
+    [Fact]
+    public void WalkBeyondItsBudget_IsIncomplete_UntilTheFieldShrinks()
+    {
+        object[] items = [.. Enumerable.Range(0, FieldWalk.MaxObjects).Select(_ => new object())];
+        Watch("large", items, WatchKind.Cache);
+        Watch("later", new[] { Block() });
+
+        Assert.InRange(Measure("large")[0], 31 << 20, 32 << 20);
+        Assert.All(Root.Snapshot().Children, child => Assert.True(child.IsIncomplete));
+
+        Array.Clear(items);
+        Assert.Equal([32 + BlockBytes], Measure("later"));
+        Assert.False(Root.Snapshot().IsIncomplete);
+    }
+
+    private sealed class Untouchable
+    {
+        public override bool Equals(object? obj) => throw new NotSupportedException();
+
+        public override int GetHashCode() => throw new NotSupportedException();
+    }
+}
