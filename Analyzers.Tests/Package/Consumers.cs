@@ -109,18 +109,15 @@ public sealed class Consumers : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await DotNet.RunAsync(_user.Path, packageCache: null, [Repository.CompilerServer, "-pipename:" + CompilerServer, "-shutdown"], CancellationToken.None);
+        await CompilerServer.StopAsync(_user);
         _user.Dispose();
     }
-
-    /// <summary>The consumers share a compiler process that nobody else uses, so the analyzers are loaded once.</summary>
-    private string CompilerServer => Path.GetFileName(_user.Path) + "-compiler";
 
     private IEnumerable<BuildMessage> Messages(string consumer) => BuildMessage.Parse(_build).Where(message => message.Project == consumer);
 
     private void LayOut()
     {
-        _user.Write("Directory.Build.props", ConsumerSources.BuildProperties(CompilerServer));
+        _user.Write("Directory.Build.props", ConsumerSources.BuildProperties(CompilerServer.IdOf(_user)));
         LayOut(Readme, "", ("Applier.cs", ReadmeTests.Example("Applier")), ("ApplyPath.cs", ReadmeTests.Example("ApplyPath")), ("Sender.cs", ReadmeTests.Example("Sender")));
         LayOut(RuntimeOnly, RuntimeReference, s_leak);
         LayOut(Transitive, """<ItemGroup><ProjectReference Include="../Readme/Readme.csproj" /></ItemGroup>""", ("Leak.cs", "namespace Transitive;\n" + ConsumerSources.LeakingApply));

@@ -49,8 +49,9 @@ internal sealed class UserFolder : IDisposable
                 ["DOTNET_ADD_GLOBAL_TOOLS_TO_PATH"] = "false",
                 ["DOTNET_SKIP_WORKLOAD_INTEGRITY_CHECK"] = "true",
                 ["DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE"] = "true",
-                // These processes end before profile-guided optimization pays off.
+                // These processes end before compiling their methods again pays off.
                 ["DOTNET_TieredPGO"] = "0",
+                ["DOTNET_TC_CallCountThreshold"] = "0x2000",
             },
             started: started
         );

@@ -23,7 +23,7 @@ public sealed class InstalledTool : IAsyncLifetime
         if (!LongTests.AreEnabled)
             return;
         await Task.WhenAll(PackAsync("Tools/Tool"), PackAsync("CodeFixes"));
-        await DotNetAsync(0, "new", "tool-manifest");
+        Write(".config/dotnet-tools.json", """{ "version": 1, "isRoot": true, "tools": {} }""");
         await DotNetAsync(0, "tool", "install", "MemTrace.Tool", "--source", Feed.Folder);
         Write(
             "nuget.config",
@@ -39,10 +39,10 @@ public sealed class InstalledTool : IAsyncLifetime
         );
     }
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        await CompilerServer.StopAsync(_user);
         _user.Dispose();
-        return default;
     }
 
     public string PathOf(string path) => Path.Combine(_user.Path, path);
@@ -84,10 +84,16 @@ public sealed class InstalledTool : IAsyncLifetime
     public Task<string> MemTraceAsync(int exitCode, params string[] arguments) =>
         DotNetAsync(exitCode, ["memtrace", .. arguments]);
 
-    public async Task<string> DotNetAsync(int exitCode, params string[] arguments) =>
-        (await _user.RunAsync(".", VariablesFor("tmp"), arguments)).EndedWith(exitCode).Output;
+    public async Task<string> DotNetAsync(int exitCode, params string[] arguments)
+    {
+        var variables = VariablesFor("tmp");
+        variables["UseSharedCompilation"] = "true";
+        variables["SharedCompilationId"] = CompilerServer.IdOf(_user);
+        return (await _user.RunAsync(".", variables, arguments)).EndedWith(exitCode).Output;
+    }
 
     /// <summary>Starts the tool without the SDK in between, so that a test can send it a signal.</summary>
+    /// <remarks>It does not use the shared compiler, which could end with it.</remarks>
     internal (Process Process, Task<DotNetResult> Result) Start(string[] arguments, string temporaryFolder)
     {
         var assembly = Directory.GetFiles(_user.Home, "MemTrace.Tool.dll", SearchOption.AllDirectories).Single();
