@@ -30,6 +30,23 @@ internal static class ExtensionBlocks
         static IEnumerable<string> TypesOf(IEnumerable<IParameterSymbol> parameters) => parameters.Select(parameter => parameter.Type.ToDisplayString());
     }
 
+    /// <summary>The method or accessor that a static form in source stands for, with its type arguments; null for every other method.</summary>
+    public static IMethodSymbol? MemberOf(IMethodSymbol form)
+    {
+        if (form is not { IsStatic: true, IsImplicitlyDeclared: true, ContainingType.IsStatic: true })
+            return null;
+
+        // The type arguments of the block come first.
+        var members =
+            from open in form.ContainingType.GetTypeMembers()
+            where open.Arity <= form.Arity
+            let block = open.Arity == 0 ? open : open.Construct([.. form.TypeArguments.Take(open.Arity)])
+            from method in block.GetMembers(form.Name).OfType<IMethodSymbol>()
+            where block.Arity + method.Arity == form.Arity && SymbolFacts.Same(StaticForm(method.OriginalDefinition), form)
+            select method.Arity == 0 ? method : method.Construct([.. form.TypeArguments.Skip(block.Arity)]);
+        return members.FirstOrDefault();
+    }
+
     /// <summary>The receiver of the extension block that declares the member; null for every other member.</summary>
     public static IParameterSymbol? Receiver(ISymbol member) =>
         ExtensionParameterProperty is not null && member.ContainingType is { } type && type.TypeKind.ToString() == ExtensionTypeKind

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -65,9 +66,9 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                         ? array.DimensionSizes.OrderBy(size => size.ConstantValue.HasValue).FirstOrDefault()
                         : null
                 ),
-                array.Initializer?.ElementValues ?? []
+                EvaluateAll(array.Initializer?.ElementValues ?? [])
             ),
-            ICollectionExpressionOperation collection => Elements(New(collection), collection.Elements),
+            ICollectionExpressionOperation collection => Collection(collection),
             ITupleOperation tuple => Tuple(tuple),
             IDelegateCreationOperation creation => member.Delegate(creation.Target, creation.Type),
             IAnonymousFunctionOperation lambda => member.Delegate(lambda, null),
@@ -82,19 +83,23 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 counter: counter
             ),
             IBinaryOperation binary => Binary(binary),
+            IUnaryOperation { OperatorMethod: { } method } unary when writer.Graph.Shapes.HasSource(method) => member
+                .Calls.Implicit(method, null, member.Evaluate(unary.Operand))
+                .Results[0],
+            IIncrementOrDecrementOperation { OperatorMethod: { } method } step
+                when writer.Graph.Shapes.HasSource(method) => Increment(method, member.Evaluate(step.Target)),
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } minus => Derive(minus, EdgeKind.Negate),
-            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Text(
-                EvaluateAll(HolesOf(operation))
-            ),
+            IInterpolatedStringOperation or IInterpolatedStringHandlerCreationOperation => Interpolate(operation),
             IInvalidOperation => writer.LinkAll(
                 EvaluateAll(operation.ChildOperations),
-                writer.Sink(SinkKind.Unchecked, "the code does not compile")
+                writer.Sink(SinkKind.Unchecked, OperationKinds.WhyUnchecked(operation.Kind))
             ),
             { Syntax.RawKind: (int)SyntaxKind.StackAllocArrayCreationExpression } => member.Calls.Allocate(
                 operation.Type,
                 operation.ChildOperations.FirstOrDefault()
             ),
-            ISpreadOperation spread => member.Evaluate(spread.Operand),
+            IArgumentOperation argument => member.Evaluate(argument.Value),
+            ISpreadOperation spread => Spread(member.Evaluate(spread.Operand)),
             _ => Derive(operation, EdgeKind.Move),
         };
 
@@ -144,8 +149,27 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
 
     private Node? New(IOperation creation) => writer.Value(creation.Type, Allocation.New);
 
-    private Node? Derive(IOperation operation, EdgeKind kind) =>
-        writer.LinkAll(EvaluateAll(operation.ChildOperations), writer.Value(operation.Type), kind);
+    private Node? Derive(IOperation operation, EdgeKind kind)
+    {
+        var operands = EvaluateAll(operation.ChildOperations);
+        writer.LeaveUnchecked(operands, OperationKinds.WhyUnchecked(operation));
+        return writer.LinkAll(operands, writer.Value(operation.Type), kind);
+    }
+
+    /// <summary>The operator is static, or since C# 14 a member of its operand. The operand keeps what it has.</summary>
+    private Node? Increment(IMethodSymbol method, Node? operand)
+    {
+        member.Calls.Implicit(method, operand, operand);
+        return operand;
+    }
+
+    private Node? Interpolate(IOperation text)
+    {
+        var holes = EvaluateAll(HolesOf(text));
+        if (text.Type is { } handler && writer.Graph.Shapes.HasSource(handler))
+            writer.LeaveUnchecked(holes, $"the string handler '{handler.Name}' gets them");
+        return Text(holes);
+    }
 
     /// <summary>Only text and numbers are copied into a string. An array gives the name of its type.</summary>
     private Node? Text(IEnumerable<Node?> parts) =>
@@ -224,12 +248,30 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         return Initialize(writer.Link(kept, New(with), EdgeKind.Collect), with.Initializer);
     }
 
-    private Node? Elements(Node? collection, IEnumerable<IOperation> elements) =>
-        writer.LinkAll(
-            EvaluateAll(elements),
-            collection,
-            collection?.Shape.IsBuffer == true ? EdgeKind.Copy : EdgeKind.Collect
+    /// <summary>The compiler does not show the calls that fill a collection class of the project.</summary>
+    private Node? Collection(ICollectionExpressionOperation collection)
+    {
+        var (created, elements) = (New(collection), EvaluateAll(collection.Elements));
+        var arguments = EvaluateAll(collection.ChildOperations.Except(collection.Elements));
+        writer.LeaveUnchecked(
+            created?.Shape is { Kind: ShapeKind.Object, Parts: [] } ? [.. arguments, .. elements] : arguments,
+            $"a collection expression passes them to '{collection.Type?.Name}'"
         );
+        return Elements(created, elements);
+    }
+
+    private Node? Spread(Node? collection)
+    {
+        if (collection?.Shape is not { Kind: ShapeKind.Object, Parts: [] })
+            return collection;
+        var sequence = collection.Shape.Type.AllInterfaces.FirstOrDefault(type => type.MetadataName == "IEnumerable`1");
+        if (sequence is null)
+            writer.LeaveUnchecked([collection], $"a spread of '{collection.Shape.Type.Name}' gets them");
+        return writer.LinkAll([collection, member.Calls.Enumerate(collection, sequence)], writer.Value(sequence));
+    }
+
+    private Node? Elements(Node? collection, IEnumerable<Node?> elements) =>
+        writer.LinkAll(elements, collection, collection?.Shape.IsBuffer == true ? EdgeKind.Copy : EdgeKind.Collect);
 
     private Node? Tuple(ITupleOperation tuple)
     {
@@ -254,6 +296,14 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     {
         var task = member.Evaluate(wait.Operation);
         member.Statements.Suspend(wait, task);
-        return writer.Link(task, writer.Value(wait.Type), EdgeKind.Await);
+        var result = writer.Link(task, writer.Value(wait.Type), EdgeKind.Await);
+        if (task?.Shape.Kind != ShapeKind.Object || wait.Syntax is not AwaitExpressionSyntax written)
+            return result;
+        var info = wait.SemanticModel.GetAwaitExpressionInfo(written);
+        return writer.Link(
+            member.Calls.Unwrap(task, info.GetAwaiterMethod, info.GetResultMethod),
+            result,
+            EdgeKind.Await
+        );
     }
 }

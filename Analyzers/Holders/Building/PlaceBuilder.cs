@@ -55,6 +55,8 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         }
 
         var (target, value) = (assignment.Target, member.Evaluate(assignment.Value));
+        if (assignment is ICompoundAssignmentOperation { OperatorMethod: { IsStatic: false } inPlace })
+            return ChangeInPlace(target, inPlace, value);
         if (assignment is ICompoundAssignmentOperation compound)
             value = member.Expressions.Combine(
                 compound.OperatorKind,
@@ -125,6 +127,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             default:
                 // A ref local, or the result of a call that returns by reference, stands for the container that it points into.
                 writer.Link(value, member.Evaluate(target), EdgeKind.Write);
+                writer.LeaveUnchecked([value], OperationKinds.WhyUnchecked(target));
                 break;
         }
 
@@ -148,7 +151,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         var parts =
             pattern is IRecursivePatternOperation && inner.Count > 0
                 ? Deconstruct(narrowed, inner.Count)
-                : inner.Select(_ => narrowed);
+                : inner.Select(subpattern => PartFor(subpattern, narrowed));
         foreach (var (subpattern, part) in inner.Zip(parts, ValueTuple.Create))
             Match(subpattern, part);
         foreach (var property in pattern.ChildOperations.OfType<IPropertySubpatternOperation>())
@@ -176,6 +179,25 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     /// <summary><c>Changed -= handler</c> empties an event, as the write of a constant empties a field.</summary>
     public Node? Unsubscribe(IEventReferenceOperation handlers) =>
         writer.Link(writer.Value(handlers.Type), OwnerOf(handlers), EdgeKind.Write, AccessSlot.Of(handlers.Event));
+
+    /// <summary><c>batch += page</c> with an instance operator is a call. The variable keeps its object.</summary>
+    private Node? ChangeInPlace(IOperation target, IMethodSymbol method, Node? operand)
+    {
+        var receiver = member.Evaluate(target);
+        member.Calls.Implicit(method, receiver, operand);
+        if (receiver?.Variable is not null)
+            member.Variables.Define(target, receiver);
+        return receiver;
+    }
+
+    /// <summary>What a list pattern gives to one of its subpatterns. Any other pattern passes the whole value on.</summary>
+    private Node? PartFor(IPatternOperation subpattern, Node? value)
+    {
+        var reader = subpattern is ISlicePatternOperation slice
+            ? slice.SliceSymbol
+            : (subpattern.Parent as IListPatternOperation)?.IndexerSymbol;
+        return member.Calls.Unwrap(value, (reader as IPropertySymbol)?.GetMethod ?? reader as IMethodSymbol);
+    }
 
     /// <summary><c>_bytes -= size</c> and <c>_bytes = _bytes - size</c> are the same change. A constant resets the counter.</summary>
     private void Change(ISymbol counter, IAssignmentOperation assignment)
@@ -247,6 +269,9 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             .SelectMany(type => type.GetMembers(WellKnownMemberNames.DeconstructMethodName))
             .OfType<IMethodSymbol>()
             .FirstOrDefault(one => one.Parameters.Length == count);
-        return method is null ? new Node?[count] : member.Calls.Implicit(method, value).Results.Skip(1);
+        if (method is not null)
+            return member.Calls.Implicit(method, value).Results.Skip(1);
+        writer.LeaveUnchecked([value], "an extension method or 'ITuple' deconstructs them");
+        return new Node?[count];
     }
 }

@@ -70,9 +70,30 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     {
         // The solver keeps one way to each node, so the task and the variables have a sink each.
         writer.Link(task, writer.Sink(SinkKind.Await, task: task), EdgeKind.Load, AccessSlot.Captured);
+        HoldVariables(operation, task);
+    }
+
+    /// <summary>Returns the sink for all that the function keeps alive while it waits.</summary>
+    private Node HoldVariables(IOperation operation, Node? task)
+    {
         var wait = writer.Sink(SinkKind.Await, task: task);
         writer.LinkAll(_enumerated.Where(collection => collection?.Function == writer.Function), wait);
-        writer.LinkAll(variables.LiveAfter(operation), wait);
+
+        // A lazy sequence may be the one that the loop waits for, which has no element yet.
+        foreach (var live in variables.LiveAfter(operation))
+            writer.Link(live, wait, isPossible: operation is IForEachLoopOperation && live?.Shape.IsLazy == true);
+        return wait;
+    }
+
+    /// <summary>An <c>await foreach</c> waits for the call that makes its sequence, which may keep its arguments until the loop ends.</summary>
+    private void AwaitElements(IForEachLoopOperation loop, Node? sequence)
+    {
+        while (sequence?.ResultOf is var (wrapper, _) && wrapper.Method.HasTag("forwards"))
+            sequence = wrapper.Arguments[wrapper.Self];
+        var wait = HoldVariables(loop, sequence);
+        var arguments = sequence?.ResultOf?.Call.Arguments.Skip(1) ?? [];
+        foreach (var argument in arguments.Where(one => one?.Shape.IsLazy == false))
+            writer.Link(argument, wait, isPossible: true);
     }
 
     /// <summary>An iterator keeps its arguments, as a query keeps its lambda.</summary>
@@ -90,14 +111,10 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     {
         var collection = member.Evaluate(ExpressionBuilder.WithoutConversions(loop.Collection));
         var info = loop.SemanticModel.GetForEachStatementInfo((CommonForEachStatementSyntax)loop.Syntax);
+        if (loop.IsAsynchronous)
+            AwaitElements(loop, collection);
         writer.Syntax = loop.Collection.Syntax;
-        var elements = collection;
-        foreach (var step in new[] { info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod })
-        {
-            if (step is not null && elements?.Shape.Kind is ShapeKind.Object or ShapeKind.Library)
-                elements = member.Calls.Implicit(step, elements).Results[0];
-        }
-
+        var elements = member.Calls.Unwrap(collection, info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod);
         member.Places.Assign(loop.LoopControlVariable, member.Places.ElementOf(elements, info.ElementType));
 
         // A lazy sequence has only its current element.

@@ -46,8 +46,8 @@ internal sealed class PointGraph
         block.BranchValue is { } last ? block.Operations.Append(last) : block.Operations;
 
     /// <summary>
-    /// Where some code takes effect. That is the disposal for a <c>using</c>, the creation for the code in a lambda, and the calls for the code
-    /// in a local function. Code that never runs, or that is outside of the function, has no point.
+    /// Where some code takes effect. That is the disposal for a <c>using</c>, the wait for an <c>await foreach</c>, the creation for the code
+    /// in a lambda, and the calls for the code in a local function. Code that never runs, or that is outside of the function, has no point.
     /// </summary>
     public List<Point> At(SyntaxNode code)
     {
@@ -57,7 +57,10 @@ internal sealed class PointGraph
         if (code == function)
             return [Entry];
 
-        var nearest = code.DescendantNodes().Concat(code.Ancestors().Where(outer => outer is not UsingStatementSyntax));
+        var nearest = code.DescendantNodes()
+            .Concat(
+                code.Ancestors().Where(outer => outer is not (UsingStatementSyntax or CommonForEachStatementSyntax))
+            );
         return function.Contains(code)
             ? nearest.Select(Exactly).FirstOrDefault(points => points is not null) ?? []
             : [];
@@ -114,7 +117,10 @@ internal sealed class PointGraph
         }
         else if (operation is IFlowCaptureReferenceOperation)
             _joined.ListAt(operation.Syntax).Add(point);
-        else if (!operation.IsImplicit || operation is IAssignmentOperation)
+        else if (
+            !operation.IsImplicit
+            || operation is IAssignmentOperation or IAwaitOperation { Syntax: CommonForEachStatementSyntax }
+        )
             _written.ListAt(operation.Syntax).Add(point);
 
         if (

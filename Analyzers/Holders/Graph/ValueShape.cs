@@ -158,11 +158,19 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
     private static bool IsTuple(ITypeSymbol type) =>
         type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);
 
+    private static bool IsInlineArray(ITypeSymbol type) =>
+        type.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "InlineArrayAttribute");
+
     private IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol? outer) =>
         outer switch
         {
             null or ITypeParameterSymbol or { TypeKind: TypeKind.Delegate } => [],
             INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(element => element.Type),
+            { IsValueType: true } when table.HasSource(outer) && IsInlineArray(outer) => outer
+                .GetMembers()
+                .OfType<IFieldSymbol>()
+                .Where(element => !element.IsStatic)
+                .Select(element => element.Type),
             INamedTypeSymbol when table.HasSource(outer) && !IsTuple(outer) => PartsOf(outer.BaseType),
             INamedTypeSymbol when ElementOf(outer) is { } element => [element],
             _ => ArgumentsOf(outer),
@@ -185,6 +193,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
                 : ShapeKind.Bytes,
             _ when IsOutput || HasTag("binary") => ShapeKind.Bytes,
             _ when IsSystem(type) && (ArgumentsOf(type).Any() || type.IsTask()) => ShapeKind.Container,
+            _ when ProtobufTypes.IsCollection(type) => ShapeKind.Container,
             _ when IsSystem(type) && type.IsUnmanagedType => ShapeKind.Empty,
             _ => ShapeKind.Library,
         };
@@ -211,7 +220,7 @@ internal enum ShapeKind
     Tuple,
     Delegate,
 
-    /// <summary>A .NET collection, task or channel.</summary>
+    /// <summary>A .NET collection, task or channel, or a collection of protobuf.</summary>
     Container,
 
     /// <summary>A type whose source is in sight.</summary>
