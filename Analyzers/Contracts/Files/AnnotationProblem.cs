@@ -20,8 +20,8 @@ internal enum AnnotationProblemKind
     /// <summary>There is no such member here. Another project or target framework may see one.</summary>
     MayExistElsewhere,
 
-    /// <summary>This project has the member in another namespace. Another project may have it in the one that is written.</summary>
-    OtherNamespace,
+    /// <summary>This project has the member in another namespace, or the namespace without the type. Another project may have both.</summary>
+    MovedOrRenamed,
 
     /// <summary>The line may be right, but this project has no use for it.</summary>
     Unused,

@@ -34,9 +34,13 @@ internal sealed class MissingMembers(Compilation compilation, MemberFinder finde
             .Split(pattern, finder.Types.Near)
             .Where(match => HasNearMember(match, pattern))
             .ToList();
+        var neighbors = OwnNamespaces.TypesBesideMissing(pattern, compilation, cancellationToken);
         if (near.Count > 0)
         {
-            var kind = near.TrueForAll(match => MayBeSibling(match, pattern)) ? MayExistElsewhere : Mismatch;
+            var kind =
+                !near.TrueForAll(match => MayBeSibling(match, pattern)) ? Mismatch
+                : neighbors.Count > 0 ? MovedOrRenamed
+                : MayExistElsewhere;
             return new(kind, $"{missing}. {Suggest(near.SelectMany(match => Nearest(match, pattern)))}");
         }
 
@@ -46,7 +50,12 @@ internal sealed class MissingMembers(Compilation compilation, MemberFinder finde
         if (byFullName?.Length > 1)
             return ExplainMember(byFullName, pattern);
         if (finder.FindInAnyNamespace(pattern) is [_, ..] moved)
-            return new(OtherNamespace, $"{missing}. {Suggest(moved.Select(one => one.Member))}");
+            return new(MovedOrRenamed, $"{missing}. {Suggest(moved.Select(one => one.Member))}");
+        if (neighbors.Count > 0)
+            return new(
+                MovedOrRenamed,
+                $"{missing}, although this project declares its namespace. {Suggest(neighbors.SelectMany(type => finder.Named(type, pattern)))}"
+            );
         return pattern.Path.Length == 1 && !pattern.HasPrefix
             ? new(Mismatch, $"{missing}. Write the member like 'Namespace.Type.Member'")
             : new(

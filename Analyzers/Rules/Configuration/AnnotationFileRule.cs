@@ -34,7 +34,7 @@ public abstract class AnnotationFileRule : MemTraceAnalyzer
                     AnnotationProblemKind.Invalid => true,
                     AnnotationProblemKind.Mismatch => !isPackage,
                     AnnotationProblemKind.MayExistElsewhere => !isPackage && !isShared,
-                    AnnotationProblemKind.OtherNamespace => !isPackage && !AnnotationFileOrigin.IsOutsideProject(path, options),
+                    AnnotationProblemKind.MovedOrRenamed => !isPackage && !AnnotationFileOrigin.IsOutsideProject(path, options),
                     _ => false,
                 };
                 if (isMistake == ReportsMistakes)
