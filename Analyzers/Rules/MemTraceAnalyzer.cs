@@ -18,11 +18,14 @@ public abstract class MemTraceAnalyzer : DiagnosticAnalyzer
 
     private protected DiagnosticDescriptor Descriptor { get; }
 
+    /// <summary>Whether the rule leaves out generated code itself, so that it can show a holder in a Razor file.</summary>
+    private protected virtual bool SeesGeneratedCode => false;
+
     /// <inheritdoc/>
     public sealed override void Initialize(AnalysisContext context)
     {
         // Whether code is generated can be configured; it is not looked at unless the configuration says that it is not generated.
-        context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
+        context.ConfigureGeneratedCodeAnalysis(SeesGeneratedCode ? GeneratedCodeAnalysisFlags.Analyze | GeneratedCodeAnalysisFlags.ReportDiagnostics : GeneratedCodeAnalysisFlags.None);
         context.EnableConcurrentExecution();
         context.RegisterCompilationStartAction(start => Register(new RuleContext(start)));
     }

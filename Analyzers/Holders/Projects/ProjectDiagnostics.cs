@@ -40,10 +40,7 @@ internal static class ProjectDiagnostics
 
         bool IsForeign(Location location) => location.SourceTree is { } tree && !analyzed.ContainsSyntaxTree(tree);
 
-        Location Reportable(Location location) =>
-            IsForeign(location)
-                ? Location.Create(location.SourceTree!.FilePath, location.SourceSpan, location.GetLineSpan().Span)
-                : location;
+        Location Reportable(Location location) => IsForeign(location) ? WithoutTree(location) : location;
     }
 
     /// <summary>The diagnostic at another location. It keeps the parts that are not given.</summary>
@@ -72,6 +69,14 @@ internal static class ProjectDiagnostics
             tags ?? rule.CustomTags,
             properties ?? diagnostic.Properties
         );
+    }
+
+    private static Location WithoutTree(Location location)
+    {
+        var (own, mapped) = (location.GetLineSpan(), location.GetMappedLineSpan());
+        return mapped.HasMappedPath
+            ? Location.Create(own.Path, location.SourceSpan, own.Span, mapped.Path, mapped.Span)
+            : Location.Create(own.Path, location.SourceSpan, own.Span);
     }
 
     private static Diagnostic? Effective(Diagnostic diagnostic, Compilation owner) =>

@@ -8,5 +8,7 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT1010UncountedHolder() : MemTraceAnalyzer(Descriptors.MT1010UncountedHolder)
 {
+    private protected override bool SeesGeneratedCode => true;
+
     private protected override void Register(RuleContext context) => HolderReporting.Register(context, Descriptor);
 }

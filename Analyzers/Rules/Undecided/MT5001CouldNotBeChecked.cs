@@ -10,6 +10,8 @@ namespace MemTrace.Analyzers.Rules.Undecided;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001CouldNotBeChecked, FindingKind.Undecided)
 {
+    private protected override bool SeesGeneratedCode => true;
+
     private protected override void Register(RuleContext context)
     {
         base.Register(context);
@@ -22,7 +24,10 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
         Finding finding,
         SharedAnalysis analysis,
         CancellationToken cancellationToken
-    ) => analysis.IsRefuted(finding, cancellationToken) ? null : finding;
+    ) =>
+        GeneratedCode.Contains(finding.Location, analysis.Compilation) || analysis.IsRefuted(finding, cancellationToken)
+            ? null
+            : finding;
 
     private static void RegisterFailureOfCollections(RuleContext context)
     {

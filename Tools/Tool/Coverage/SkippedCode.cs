@@ -15,18 +15,10 @@ internal sealed class SkippedCode(Compilation compilation, IEnumerable<Diagnosti
     /// <summary>Why the code at a location is skipped. Null if it is not.</summary>
     public string? ReasonAt(Location location) =>
         _brokenMembers.Contains(MemberAt(location)) ? "it is used in a member that does not compile"
-        : IsGenerated(location.SourceTree!) ? "it is used in generated code"
+        : GeneratedCode.Is(location.SourceTree!, compilation) ? "it is used in generated code"
         : null;
 
     public bool HasErrorsIn(SyntaxNode type) => _brokenMembers.Any(type.Contains);
-
-    private bool IsGenerated(SyntaxTree tree) =>
-        compilation.Options.SyntaxTreeOptionsProvider?.IsGenerated(tree, default) switch
-        {
-            GeneratedKind.MarkedGenerated => true,
-            GeneratedKind.NotGenerated => false,
-            _ => GeneratedCode.Is(tree),
-        };
 
     /// <summary>The top-level statements of a file are one member.</summary>
     private static SyntaxNode MemberAt(Location location)

@@ -56,7 +56,7 @@ internal sealed class HolderMapper(HolderFindings findings)
 
     /// <summary>No check shows a holder in generated code.</summary>
     private bool IsAccepted(Holder holder, HolderStore store) =>
-        GeneratedCode.Is(holder.Location.SourceTree!)
+        findings.IsGenerated(holder)
         || findings.Acceptances.Cover(holder)
         || (MayHaveAcceptedBorrow(store) && findings.IsBorrowAccepted(store, default));
 
