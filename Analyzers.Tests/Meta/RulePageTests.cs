@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Package;
+using Microsoft.CodeAnalysis;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Meta;
@@ -6,16 +7,24 @@ namespace MemTrace.Analyzers.Tests.Meta;
 /// <summary>Every rule has its page, made from the rule where it can be, and complete where it cannot.</summary>
 public sealed class RulePageTests
 {
-    public static TheoryData<string> Ids => new(AnalyzerRules.All.Select(rule => rule.Id));
+    /// <summary>MT4004 comes from the build targets, so no analyzer describes it.</summary>
+    private static readonly DiagnosticDescriptor[] s_rules =
+    [
+        .. AnalyzerRules.All
+            .Append(new("MT4004", "Project is not checked", "", "MemTrace.Configuration", DiagnosticSeverity.Error, isEnabledByDefault: true))
+            .OrderBy(rule => rule.Id, StringComparer.Ordinal),
+    ];
+
+    public static TheoryData<string> Ids => new(s_rules.Select(rule => rule.Id));
 
     [Theory]
     [MemberData(nameof(Ids))]
     public Task Page_OfEachRule_IsWhatTheRuleMakes(string id) => GeneratedText.IsCurrentAsync(
-        RulePage.PathOf(id), stored => RulePage.Render(AnalyzerRules.All.Single(rule => rule.Id == id), stored));
+        RulePage.PathOf(id), stored => RulePage.Render(s_rules.Single(rule => rule.Id == id), stored));
 
     [Fact]
     public Task Index_IsWhatTheRulesMake() => GeneratedText.IsCurrentAsync(
-        Path.Combine(RulePage.Folder, "README.md"), _ => RulePage.RenderIndex(AnalyzerRules.All));
+        Path.Combine(RulePage.Folder, "README.md"), _ => RulePage.RenderIndex(s_rules));
 
     [Theory]
     [MemberData(nameof(Ids))]
@@ -34,6 +43,6 @@ public sealed class RulePageTests
 
     [Fact]
     public void Pages_OfNoRule_DoNotExist() => Assert.Equal(
-        AnalyzerRules.All.Select(rule => rule.Id),
+        s_rules.Select(rule => rule.Id),
         Directory.GetFiles(RulePage.Folder, "MT*.md").Select(Path.GetFileNameWithoutExtension).Order(StringComparer.Ordinal)!);
 }

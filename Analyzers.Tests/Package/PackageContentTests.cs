@@ -22,6 +22,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/FollowReferences.targets",
             "buildTransitive/MemTrace.Analyzers.targets",
             "buildTransitive/ProjectList.targets",
+            "buildTransitive/UncheckedProjects.targets",
             "buildTransitive/pools/Pools.globalconfig",
             "buildTransitive/pools/PoolsEnforced.globalconfig",
             "buildTransitive/presets/All.globalconfig",

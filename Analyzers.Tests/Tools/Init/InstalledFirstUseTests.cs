@@ -60,7 +60,7 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
         await tool.MemTraceAsync(0, "check", "First", "--write-baseline", "--no-restore");
 
         string[] enforce = [.. CodeBlock.Under("README.md", "Enforce")[0].Trim().Split(' ')[1..], "First"];
-        tool.Write("First/Directory.Build.props", CodeBlock.Under("docs/install.md", "A whole solution")[0]);
+        tool.Write("First/Directory.Build.targets", CodeBlock.Under("docs/install.md", "A whole solution")[0]);
         await tool.DotNetAsync(0, enforce);
 
         tool.Write("First/Server/Retry.cs", CacheSources.Sender.Replace("Sender", "Retry"));

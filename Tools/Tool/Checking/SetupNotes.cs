@@ -27,6 +27,8 @@ internal sealed class SetupNotes(string solutionFolder)
 
         foreach (var note in IgnoredInput.AnnotationFiles(_projects, solutionFolder))
             yield return note;
+        foreach (var note in _projects.SelectMany(project => OverloadNotes.Of(project, solutionFolder)))
+            yield return note;
         if (_overridden.Count > 0)
             yield return $"Checked although MemTraceAnalysisMode is None: {string.Join(", ", _overridden)}.";
         foreach (var note in isOnlyForPools ? [] : IgnoredInput.TestProjects(_projects))

@@ -26,6 +26,9 @@ internal sealed class LoadedSolution : IDisposable
     /// <summary>The projects that the options select, in the order of their paths.</summary>
     public IReadOnlyList<SolutionProject> Projects { get; private set; }
 
+    /// <summary>Each framework of those projects, and of the projects that they reference.</summary>
+    public IEnumerable<Project> AllTargets => _workspace.CurrentSolution.Projects;
+
     private string RootProject => Path.Combine(Sdk.ScratchFolder, "MemTrace.Root.csproj");
 
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>

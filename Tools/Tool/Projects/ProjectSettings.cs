@@ -27,11 +27,17 @@ internal static class ProjectSettings
     public static bool IsModeOverridden(AnalyzerOptions options) =>
         ReplacementOfNone(options) is not "" && !IsExempt(options);
 
-    private static string ReplacementOfNone(AnalyzerOptions options) =>
-        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(
-            "build_property._MemTraceReplacementOfNone",
-            out var mode
-        )
-            ? mode
+    /// <summary>Whether its own builds have MemTrace, from a package or a clone. Null if it has not loaded.</summary>
+    public static bool? HasPackage(AnalyzerOptions options) =>
+        bool.TryParse(ValueOf("_MemTraceHasPackage", options), out var has) ? has : null;
+
+    public static bool TurnsAnalyzersOff(AnalyzerOptions options) =>
+        ValueOf("_MemTraceAnalyzersAreOff", options) is "true";
+
+    private static string ReplacementOfNone(AnalyzerOptions options) => ValueOf("_MemTraceReplacementOfNone", options);
+
+    private static string ValueOf(string property, AnalyzerOptions options) =>
+        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue("build_property." + property, out var value)
+            ? value
             : "";
 }

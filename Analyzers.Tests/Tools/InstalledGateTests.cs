@@ -1,0 +1,70 @@
+using MemTrace.Analyzers.Tests.Docs;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+/// <summary>A build under <c>Enforce</c> checks the code, or says that it cannot.</summary>
+[Collection(nameof(InstalledTool))]
+public sealed class InstalledGateTests(InstalledTool tool)
+{
+    private const string ReferenceToCore = """<ProjectReference Include="../Core/Core.csproj" />""";
+
+    [Fact]
+    public async Task UncheckedProjects_FailTheBuildAndAreNamedByCheck()
+    {
+        WriteCore("Unchecked");
+        tool.WriteProject(
+            "Unchecked/App",
+            "<RunAnalyzers>false</RunAnalyzers>",
+            InstalledTool.Analyzers + ReferenceToCore
+        );
+
+        Assert.Matches("error MT4004: Project 'App' .* Project 'Core' ", await EnforceAsync(1, "Unchecked/App"));
+        var report = await tool.MemTraceAsync(0, "check", "Unchecked/App", "--no-restore");
+        Assert.Contains("lack the package MemTrace.Analyzers: Core.", report);
+        Assert.Contains("-p:RunAnalyzers=true: App.", report);
+    }
+
+    [Fact]
+    public async Task RazorHolder_BelowNestedBuildFiles_FailsTheBuildUntilABaselineAcceptsIt()
+    {
+        var recipe = CodeBlock.Under("docs/install.md", "A whole solution");
+        tool.Write("Razor/Directory.Build.targets", recipe[0]);
+        tool.Write("Razor/src/Directory.Build.props", "<Project />");
+        tool.Write("Razor/src/Core/Directory.Build.targets", $"<Project>{recipe[1]}</Project>");
+        WriteCore("Razor/src");
+        tool.Write(
+            "Razor/src/Web/Web.csproj",
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk.Razor">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" />{ReferenceToCore}</ItemGroup>
+            </Project>
+            """
+        );
+        tool.Write(
+            "Razor/src/Web/Gallery.razor",
+            """
+            @inject ICache Cache
+            <img src="data:image/png;base64,@Convert.ToBase64String(Cache.Get(0))" />
+            @code {
+                private readonly List<byte[]> _seen = [];
+                protected override void OnParametersSet() => _seen.Add(Cache.Get(1).ToArray());
+            }
+            """
+        );
+
+        Assert.Contains("Gallery.razor(4,35): error MT1010", await EnforceAsync(1, "Razor/src/Web"));
+        await tool.MemTraceAsync(0, "check", "Razor/src/Web", "--write-baseline", "--no-restore");
+        await EnforceAsync(0, "Razor/src/Web");
+    }
+
+    private void WriteCore(string folder)
+    {
+        tool.WriteProject($"{folder}/Core");
+        tool.Write($"{folder}/Core/ICache.cs", "public interface ICache { byte[] Get(int id); }");
+        tool.Write($"{folder}/Core/MemTrace.Annotations.txt", "LendsMemory ; ICache.Get");
+    }
+
+    private Task<string> EnforceAsync(int exitCode, string project) =>
+        tool.DotNetAsync(exitCode, "build", project, "-m:1", "-tl:off", "-p:MemTraceAnalysisMode=Enforce");
+}
