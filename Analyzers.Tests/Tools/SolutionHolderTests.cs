@@ -247,6 +247,41 @@ public sealed class SolutionHolderTests : IDisposable
         Assert.Empty(notes.Except(CacheSources.MapOf(project).Notes));
     }
 
+    [Fact]
+    public async Task MovedEntry_IsListed_AndWrittenAgainWithItsJustification()
+    {
+        var moved = Load("App", "namespace Shop;" + Reader);
+        Baseline.Write(await CheckAsync(Load("App", Reader)));
+        File.WriteAllText(BaselineOf("App"), File.ReadAllText(BaselineOf("App")).Replace("\"Baseline\"", "\"Small\""));
+
+        Assert.Empty(await NotesAsync(Reader));
+        Assert.EndsWith(
+            "MT1010 for 'F:Reader._old' now accepts 'F:Shop.Reader._old'.",
+            Assert.Single(await NotesAsync("namespace Shop;" + Reader))
+        );
+        Assert.Empty(Baseline.Write(await CheckAsync(moved)).Accepted);
+        Assert.Contains(
+            "\"~F:Shop.Reader._old\", Justification = \"Small\"",
+            Assert.Single(BaselineFile.Read(BaselineOf("App"))).Attribute
+        );
+    }
+
+    [Theory]
+    [InlineData("_old", "_renamed")]
+    [InlineData("_old.Enqueue", "_new.Enqueue")]
+    public async Task EntryThatAcceptsNothing_IsListed(string before, string after)
+    {
+        Baseline.Write(await CheckAsync(Load("App", Reader)));
+
+        Assert.EndsWith(
+            "'F:Reader._old' accepts nothing in this check.",
+            Assert.Single(await NotesAsync(Reader.Replace(before, after)))
+        );
+    }
+
+    private async Task<IEnumerable<string>> NotesAsync(string source) =>
+        CheckedBaseline.AllOf(await CheckAsync(Load("App", source))).Single().Notes();
+
     private static LoadedProject WithCollections(LoadedProject project) =>
         project with
         {

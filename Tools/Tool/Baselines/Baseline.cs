@@ -15,31 +15,25 @@ internal static class Baseline
     public static SolutionResult Write(SolutionResult result)
     {
         // All files are read first, so that a damaged one leaves the others as they are.
-        var files = result
-            .Projects.Where(project => project.IsChecked)
-            .GroupBy(project => BaselineFile.PathFor(project.Path))
-            .Select(same => (Path: same.Key, Projects: same.ToList(), Old: BaselineFile.Read(same.Key)))
-            .ToList();
+        var files = CheckedBaseline.AllOf(result).Select(file => (File: file, Old: file.Read())).ToList();
 
         List<string> notes = [];
-        foreach (var (path, projects, old) in files)
+        foreach (var (file, old) in files)
         {
-            var entries = Update(old, projects, result.Projects, Path.GetDirectoryName(path)!);
+            var entries = Update(old, file);
             if (old.Count == 0 && entries.Count == 0)
                 continue;
 
-            BaselineFile.Write(path, entries);
+            BaselineFile.Write(file.FullPath, entries);
             var added = entries.ExceptBy(old.Select(KeyOf), KeyOf).Count();
             var dropped = old.ExceptBy(entries.Select(KeyOf), KeyOf).Count();
-            notes.Add(
-                $"{Path.GetRelativePath(result.Folder, path)}: {Words.Count(entries.Count, "suppression")}, {added} added, {dropped} dropped."
-            );
+            notes.Add($"{file.Name}: {Words.Count(entries.Count, "suppression")}, {added} added, {dropped} dropped.");
         }
 
         return result with
         {
             Projects = [.. result.Projects.Select(Suppress)],
-            Accepted = Finding.Merge(files.SelectMany(file => WithoutEntry(file.Projects, file.Old))),
+            Accepted = Finding.Merge(files.SelectMany(pair => WithoutEntry(pair.File.Projects, pair.Old))),
             Notes = [.. result.Notes, .. notes.DefaultIfEmpty("No warning needs a baseline.")],
         };
     }
@@ -50,15 +44,10 @@ internal static class Baseline
         where !old.Exists(entry => KeyOf(entry) == (named.CheckId, named.Member))
         select finding;
 
-    private static List<BaselineEntry> Update(
-        List<BaselineEntry> old,
-        List<ProjectResult> projects,
-        IReadOnlyList<ProjectResult> solution,
-        string folder
-    )
+    private static List<BaselineEntry> Update(List<BaselineEntry> old, CheckedBaseline file)
     {
         var found =
-            from project in projects
+            from project in file.Projects
             from target in project.Targets
             from finding in target.Findings.Where(NeedsEntry)
             let builds = finding.FoundThrough.Append((project.Path, target.Framework))
@@ -69,7 +58,7 @@ internal static class Baseline
                 BaselineFile.AttributeFor(named.Rule, named.Member, named.CheckId),
                 [
                     .. builds.Select(build => new Build(
-                        Path.GetRelativePath(folder, build.Path).Replace('\\', '/'),
+                        Path.GetRelativePath(file.Folder, build.Path).Replace('\\', '/'),
                         build.Framework
                     )),
                 ]
@@ -82,9 +71,9 @@ internal static class Baseline
                     (
                         Entry: entry with
                         {
-                            Builds = [.. entry.Builds.Where(IsUnchecked)],
+                            Builds = [.. entry.Builds.Where(file.IsUnchecked)],
                         },
-                        IsNeeded: MayStillApply(entry)
+                        IsNeeded: file.MayStillApply(entry)
                     )
                 )
                 .Concat(found.Select(entry => (Entry: entry, IsNeeded: true)))
@@ -97,19 +86,6 @@ internal static class Baseline
                     }
                 ),
         ];
-
-        bool MayStillApply(BaselineEntry entry) =>
-            entry.Builds.Count > 0 ? entry.Builds.Any(IsUnchecked) : !projects.TrueForAll(IsCheckedInFull);
-
-        // A project or framework that is gone needs no check.
-        bool IsUnchecked(Build build) =>
-            solution.FirstOrDefault(project =>
-                project.Path == Path.GetFullPath(build.Project, folder) && project.IsChecked
-            )
-                is { } project
-                ? project.Problems.Count > 0
-                    || (project.OmitsFrameworks && project.Targets.All(target => target.Framework != build.Framework))
-                : File.Exists(Path.Combine(folder, build.Project));
     }
 
     /// <summary>A new entry accepts one field, or one part of a member. An older and wider entry stays, with its justification.</summary>
@@ -138,8 +114,6 @@ internal static class Baseline
         bool IsInOld(DiagnosticDescriptor rule, string member) =>
             old.Exists(entry => KeyOf(entry) == (rule.Id, member));
     }
-
-    private static bool IsCheckedInFull(ProjectResult project) => project is { Problems: [], OmitsFrameworks: false };
 
     private static bool NeedsEntry(Finding finding) =>
         finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null };

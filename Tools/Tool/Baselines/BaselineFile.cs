@@ -28,10 +28,7 @@ internal static partial class BaselineFile
     /// <exception cref="BadInputException">The file has something else, which writing it again would lose.</exception>
     public static List<BaselineEntry> Read(string path)
     {
-        if (!File.Exists(path))
-            return [];
-
-        var root = SyntaxFactory.ParseCompilationUnit(InputFile.Read(path));
+        var root = Parse(path);
         var conflict = root.DescendantTrivia()
             .Where(trivia => trivia.IsKind(SyntaxKind.ConflictMarkerTrivia))
             .Select(marker => marker.GetLocation());
@@ -45,7 +42,7 @@ internal static partial class BaselineFile
             "more than SuppressMessage attributes",
             "Move the rest to another file, or delete the file."
         );
-        return [.. root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>()];
+        return EntriesOf(root);
 
         void Refuse(IEnumerable<Location> places, string cause, string remedy)
         {
@@ -54,6 +51,18 @@ internal static partial class BaselineFile
                     $"'{path}' has {cause} at line {first.GetLineSpan().StartLinePosition.Line + 1}, so no baseline was written. {remedy}"
                 );
         }
+    }
+
+    /// <summary>The same for a file that will not be written. Its other content is ignored.</summary>
+    public static List<BaselineEntry> EntriesIn(string path) => EntriesOf(Parse(path));
+
+    /// <summary>Keeps the rest of its text.</summary>
+    public static BaselineEntry WithTarget(BaselineEntry entry, string member)
+    {
+        var attribute = SyntaxFactory.ParseCompilationUnit(entry.Attribute);
+        var targets = attribute.DescendantTokens().Where(token => token.ValueText == "~" + entry.Member);
+        var moved = attribute.ReplaceTokens(targets, (_, _) => SyntaxFactory.Literal("~" + member));
+        return entry with { Member = member, Attribute = moved.ToString() };
     }
 
     /// <summary>Deletes the file if there is no entry.</summary>
@@ -70,6 +79,12 @@ internal static partial class BaselineFile
         else
             OutputFile.Write(path, $"{Header}\n\n{string.Join('\n', lines)}\n");
     }
+
+    private static CompilationUnitSyntax Parse(string path) =>
+        SyntaxFactory.ParseCompilationUnit(File.Exists(path) ? InputFile.Read(path) : "");
+
+    private static List<BaselineEntry> EntriesOf(CompilationUnitSyntax root) =>
+        [.. root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>()];
 
     private static IEnumerable<Location> OtherContentOf(CompilationUnitSyntax root) =>
         root.ChildNodes()

@@ -77,6 +77,11 @@ internal sealed class CheckCommand : Command
         }.RunAsync(solution);
         if (writesBaseline)
             result = Baseline.Write(result);
+        else
+            result = result with
+            {
+                Notes = [.. result.Notes, .. CheckedBaseline.AllOf(result).SelectMany(baseline => baseline.Notes())],
+            };
 
         result = result with { Folder = folder };
         if (format == Format.Sarif)

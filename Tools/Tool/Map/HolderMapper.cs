@@ -66,7 +66,7 @@ internal sealed class HolderMapper(HolderFindings findings)
             .Steps.Select(step => step.Syntax.GetLocation())
             .Any(place =>
                 findings.Acceptances.HasEntriesForParts(place)
-                || findings.Acceptances.IsSuppressed(Descriptors.MT1007BorrowKept, place)
+                || findings.Acceptances.Cover(Descriptors.MT1007BorrowKept, place, part: null)
             );
 
     private StoreVerdict VerdictOfPaths(HolderStore store)

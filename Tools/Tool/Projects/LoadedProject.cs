@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -22,10 +23,13 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
     public bool HasOwnAnnotations() =>
         SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
 
+    /// <summary>The holders that its analyzers see. They share this work.</summary>
+    public HolderFindings OwnHolders() => SharedAnalysis.OfSnapshot(Compilation, Options).Holders(default);
+
     /// <summary>What the rules about paths find in one of its files.</summary>
     public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
         SharedAnalysis
-            .Of(Compilation, Options)
+            .OfSnapshot(Compilation, Options)
             .Findings(
                 Compilation.GetSemanticModel(file),
                 AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file),

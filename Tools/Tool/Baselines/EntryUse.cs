@@ -1,0 +1,24 @@
+using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Baselines;
+
+/// <summary>What a check knows about an entry for a holder, if its target exists.</summary>
+/// <param name="Entry">The entry as it is written.</param>
+/// <param name="Member">The ID that names its target today.</param>
+/// <param name="HasHolder">Whether it accepts a holder there.</param>
+internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder)
+{
+    /// <summary>Reads the file, because a check that writes the baseline does not compile it.</summary>
+    public static IEnumerable<EntryUse> AllOf(LoadedProject project, HolderFindings holders)
+    {
+        if (holders.Projects.OwnerOf(project.Compilation.SyntaxTrees.FirstOrDefault()) is not { } linked)
+            return [];
+        var entries = BaselineFile
+            .EntriesIn(BaselineFile.PathFor(project.Path))
+            .Select(entry => HolderEntry.Of(entry.Rule, entry.Member))
+            .OfType<HolderEntry>();
+        return from target in holders.EntryMatchIn(linked, default).TargetsOf(entries.Concat(HolderEntry.AllOf(linked)))
+            select new EntryUse(target.Entry, target.Member, holders.CountAcceptedBy(target, default) > 0);
+    }
+}
