@@ -56,6 +56,21 @@ public sealed class SharedAnalysisTests
     }
 
     [Fact]
+    public void Cancelled_Caller_DoesNotWaitForAnother()
+    {
+        CancellableLazy<bool>? value = null;
+        Exception? failure = null;
+        var waiter = new Thread(() => failure = Record.Exception(() => value!.Get(new CancellationToken(canceled: true))));
+        value = new CancellableLazy<bool>(_ =>
+        {
+            waiter.Start();
+            return waiter.Join(TimeSpan.FromMinutes(1));
+        });
+        Assert.True(value.Get(CancellationToken.None));
+        Assert.IsType<OperationCanceledException>(failure);
+    }
+
+    [Fact]
     public void Failed_Computation_IsDoneAgainForTheNext()
     {
         var computed = 0;

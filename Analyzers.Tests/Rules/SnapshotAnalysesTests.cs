@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Contracts;
+using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -11,6 +12,9 @@ namespace MemTrace.Analyzers.Tests.Rules;
 
 public sealed class SnapshotAnalysesTests
 {
+    private const string Holder =
+        HolderRun.Cache + "class C { Page? _last; void M(ICache cache) => _last = cache.Get(1); }";
+
     private readonly SnapshotAnalyses _snapshots = new(capacity: 2);
     private readonly CSharpCompilation _project = NewProject();
 
@@ -53,6 +57,26 @@ public sealed class SnapshotAnalysesTests
 
         Assert.Same(used, Request(_project));
         Assert.NotSame(unused, Request(other));
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(Holder, false)]
+    public void ProjectWithHolders_IsDroppedOnlyForOthersWithHolders(string otherSource, bool isKept)
+    {
+        var first = Analyze(Holder);
+
+        var others = Enumerable.Repeat(otherSource, 3).Select(Analyze).ToList();
+
+        Assert.Equal(isKept, Request(first.Compilation) == first);
+        GC.KeepAlive(others);
+
+        SharedAnalysis Analyze(string source)
+        {
+            var analysis = Request(ContractCompilation.Create(source));
+            analysis.Holders(HolderRun.Token);
+            return analysis;
+        }
     }
 
     [Fact]

@@ -16,6 +16,14 @@ public class LinkedAnnotationTests
         Assert.Equal(["Storage", "App"], SeeingLender(new TestProject("App", "", Annotated).Link(host)));
 
     [Fact]
+    public void A_line_that_is_deleted_in_an_editor_ends_before_the_next_build()
+    {
+        var edited = new TestProject("App", "", Plain).Compile(Host.Editor);
+
+        Assert.Empty(SeeingLender(new TestProject("App", "", Annotated).Link(edited)));
+    }
+
+    [Fact]
     public void A_file_of_the_analyzed_project_applies_below() =>
         Assert.Equal(
             ["Storage", "App"],

@@ -6,6 +6,8 @@ namespace MemTrace.Analyzers.Common;
 /// </summary>
 internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
 {
+    private const int CancellationCheckMilliseconds = 10;
+
     private readonly object _computing = new();
 
     // Let go once it has run: it may hold on to a semantic model.
@@ -14,12 +16,14 @@ internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
     // Invariant: written once, under the lock; null until then.
     private volatile Result? _result;
 
-    /// <exception cref="OperationCanceledException">The caller's own token was cancelled while it computed.</exception>
+    /// <exception cref="OperationCanceledException">The caller's own token was cancelled while it computed or waited.</exception>
     public T Get(CancellationToken cancellationToken)
     {
         if (_result is { } ready)
             return ready.Value;
-        lock (_computing)
+        while (!Monitor.TryEnter(_computing, CancellationCheckMilliseconds))
+            cancellationToken.ThrowIfCancellationRequested();
+        try
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (_result is null)
@@ -29,6 +33,10 @@ internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
             }
 
             return _result.Value;
+        }
+        finally
+        {
+            Monitor.Exit(_computing);
         }
     }
 

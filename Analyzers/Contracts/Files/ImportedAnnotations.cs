@@ -14,9 +14,15 @@ internal static class ImportedAnnotations
     public static ImmutableArray<AnnotationTarget> Of(Compilation compilation, CancellationToken cancellationToken) =>
         [
             .. compilation.SourceModule.ReferencedAssemblySymbols.SelectMany(assembly =>
-                Resolved.GetValue(assembly, _ => Read(assembly, compilation, cancellationToken))
+                From(assembly, compilation, cancellationToken)
             ),
         ];
+
+    public static IEnumerable<AnnotationTarget> From(
+        IAssemblySymbol assembly,
+        Compilation compilation,
+        CancellationToken cancellationToken
+    ) => Resolved.GetValue(assembly, _ => Read(assembly, compilation, cancellationToken));
 
     private static AnnotationTarget[] Read(
         IAssemblySymbol assembly,

@@ -10,7 +10,7 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
     /// <summary>A file is resolved only in its own project. In another one, a short name could mean another type.</summary>
     private readonly Dictionary<LinkedProject, ProjectAnnotations> _own = projects.ToDictionary(
         project => project,
-        project => ProjectAnnotations.Resolve(project.Compilation, project.Input.AnnotationFiles, cancellationToken)
+        project => Resolve(project, cancellationToken)
     );
 
     public MemoryContracts? ContractsOf(LinkedProject project) =>
@@ -37,6 +37,19 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
         return !unknown.Any(annotation =>
             annotation.Mark.Kind is MemoryAttributeKind.Lends or MemoryAttributeKind.Tracks
         );
+    }
+
+    /// <summary>An editor generates the exported lines again after each edit, so they replace their stale copies.</summary>
+    private static ProjectAnnotations Resolve(LinkedProject project, CancellationToken cancellationToken)
+    {
+        var (compilation, assembly) = (project.Compilation, project.Compilation.Assembly);
+        var read = ProjectAnnotations.Resolve(compilation, project.Input.AnnotationFiles, cancellationToken);
+        if (!project.Input.MayHaveStaleLines)
+            return read;
+        var exported = ImportedAnnotations
+            .From(assembly, compilation, cancellationToken)
+            .Select(target => target with { IsImported = false });
+        return read with { Targets = [.. exported, .. read.Targets.Where(target => !target.IsDeclaredIn(assembly))] };
     }
 
     private IEnumerable<LinkedProject> AnalyzedAbove(LinkedProject project) =>

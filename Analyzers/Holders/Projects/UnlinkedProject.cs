@@ -21,6 +21,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
 
     public ImmutableArray<AdditionalText> AnnotationFiles { get; init; } = [];
 
+    /// <summary>Its annotation files are copies, which an edit does not update.</summary>
+    public bool MayHaveStaleLines { get; private init; }
+
     /// <summary>The caller asked for this project. Any other is only referenced.</summary>
     public bool IsAnalyzed { get; private init; }
 
@@ -83,6 +86,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         new(compilation, ReferencesOf(compilation))
         {
             AnnotationFiles = list?.AnnotationFiles ?? [],
+            MayHaveStaleLines = list is not null,
             FollowsReferences = list?.FollowsReferences ?? false,
             ChecksLibraryCaches = list?.ChecksLibraryCaches ?? false,
             IsDeclaredTest = list?.IsDeclaredTest,
