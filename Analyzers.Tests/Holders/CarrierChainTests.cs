@@ -30,9 +30,16 @@ public sealed class CarrierChainTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public async Task EachUncountedCollection_GetsOneWarning_WhateverTheOtherHoldersAre(int seed)
+    public Task EachUncountedCollection_GetsOneWarning_WhateverTheOtherHoldersAre(int seed) =>
+        CheckWarningsAsync(new(seed));
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public Task AnnotatedFacades_TakeNoWarningAway(int seed) =>
+        CheckWarningsAsync(new(seed, hasFacades: true, isGrowingOnly: seed % 2 == 0));
+
+    private static async Task CheckWarningsAsync(CarrierTree tree)
     {
-        var tree = new CarrierTree(seed);
         var uncounted = tree
             .Places.Where(place => place.Treatment == CarrierTree.Treatment.Uncounted)
             .ToLookup(place => place.IsCollection, place => place.DocumentationId);

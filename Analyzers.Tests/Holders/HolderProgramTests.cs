@@ -42,4 +42,34 @@ public sealed class HolderProgramTests
                 finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning
             );
     }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void GrowingOnly_KeepsEachHolderThatCanGrow_AndAddsNone(string name)
+    {
+        var source = Programs[name].PaddedSource;
+        var growing = source
+            .Replace("LendsMemory]", "LendsMemory(GrowingOnly = true)]")
+            .Replace("LendsMemory,", "LendsMemory(GrowingOnly = true),");
+        var (exact, left) = (
+            HolderRun.In(HolderRun.Project("App", source)),
+            HolderRun.In(HolderRun.Project("App", growing))
+        );
+
+        Assert.Subset(
+            LinesOf(left, store => store.Verdict.State >= HolderState.Undecided),
+            LinesOf(exact, store => store is { CanGrow: true, Verdict.State: >= HolderState.Undecided })
+        );
+        Assert.Subset(
+            LinesOf(exact, store => store.Verdict.State is HolderState.Uncounted or HolderState.LeftToPaths),
+            LinesOf(left, store => store.Verdict.State == HolderState.Uncounted)
+        );
+    }
+
+    private static HashSet<int> LinesOf(IEnumerable<Holder> holders, Func<HolderStore, bool> isWanted) =>
+        [
+            .. holders
+                .Where(holder => holder.Stores.Any(isWanted))
+                .Select(holder => holder.Location.GetLineSpan().StartLinePosition.Line),
+        ];
 }

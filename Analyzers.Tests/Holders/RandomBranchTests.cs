@@ -66,7 +66,7 @@ public sealed class RandomBranchTests
             {
                 readonly List<byte[]> _kept = [];
                 [CountsMemory] long _bytes;
-                public bool IsUncounted => _kept.Count > 0 && _bytes == 0;
+                public bool IsUncounted => _kept.Count > 0 && _bytes < 100;
                 public List<int> Stores { get; } = [];
                 public void Run(bool f0, bool f1, bool f2, bool f3, bool f4) { var copy = Pages.Get().Data.ToArray(); {{body}} }
             }
@@ -79,7 +79,7 @@ public sealed class RandomBranchTests
     private static string Statement(Random random, int depth, bool isInLoop)
     {
         const string Count = "_bytes += copy.Length;";
-        return random.Next(depth > 0 ? 10 : 3) switch
+        return random.Next(depth > 0 ? 13 : 3) switch
         {
             0 => Count,
             1 or 3 => $"_kept.Add(copy); Stores.Add({random.Next()});",
@@ -88,6 +88,9 @@ public sealed class RandomBranchTests
             5 or 6 => $"if ({Condition()}) {Inner()}",
             7 => $"if ({Condition()}) {Inner()} else {Inner()}",
             8 => $"try {Inner()} finally {{ if ({Condition()}) {Count} }}",
+            9 => $"_bytes += {Condition()} ? 0 : copy.Length;",
+            10 => $"{{ long size = 0; if ({Condition()}) size = copy.Length; _bytes += size; }}",
+            11 => $"if ({Condition()}) _bytes += 1; else {Count}",
             _ => $"do {Block(random, depth, isInLoop: true)} while (false);",
         };
 

@@ -10,9 +10,6 @@ public sealed class CorrectHolderProgramTests
     /// <summary>These have no uncounted holder, but a fault of another kind.</summary>
     private static readonly Dictionary<string, string[]> OtherFaults = new()
     {
-        // The second cache neither counts nor evicts, so it keeps what the first one has dropped.
-        ["Caches/NearCacheLendsWhatItStores.Correct"] = ["MT1007"],
-
         // No member reports the batches that the dictionary owns.
         ["Counts/IndexBesideAnOwnedDictionary.Correct"] = ["MT3004"],
     };

@@ -151,6 +151,25 @@ class Pages
         );
 
     [Fact]
+    public Task StorageOfASecondTier_NeedsItsOwnCount() =>
+        CheckAsync(
+            """
+class Overlay(ICache cache)
+{
+    private readonly Dictionary<int, Page> _changed = []; // MT1011
+    [LendsMemory] public Page Get(int id) => _changed.GetValueOrDefault(id) ?? cache.Get(id);
+    public void Undo(int id) => _changed.Remove(id);
+}
+class Near(ICache cache, MemoryTrace trace)
+{
+    private readonly Dictionary<int, Page> _pages = [];
+    [LendsMemory] public Page Get(int id) => _pages.GetValueOrDefault(id) ?? cache.Get(id);
+    public void Add(int id, Page page) { _pages.Add(id, page); trace.Add(page.Data.Length); }
+}
+"""
+        );
+
+    [Fact]
     public Task Holder_GetsNoSecondWarning_EvenIfTheFirstIsSuppressed() =>
         CheckAsync(
             """

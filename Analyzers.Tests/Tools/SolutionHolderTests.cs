@@ -110,6 +110,15 @@ public sealed class SolutionHolderTests : IDisposable
         Assert.Equal(members, BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Member));
     }
 
+    [Theory]
+    [InlineData("cache.Get(1).Data[..8]", "Proof: SmallPiece.")]
+    [InlineData("cache.Get(1).Data[..(GetHashCode() & 15)]", "Presumption: ComputedLength.")]
+    public void Explain_NamesTheExcuse(string sent, string excuse) =>
+        Assert.Contains(
+            excuse,
+            CheckedSources.TextOf(output => HolderSection.Write(Siblings(sent), "Sink._last", [], output))
+        );
+
     [Fact]
     public void Explain_GivesTheStateTheReasonAndTheChain() =>
         Assert.Equal(

@@ -1,6 +1,7 @@
 using System.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;

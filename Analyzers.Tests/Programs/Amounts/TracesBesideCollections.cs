@@ -405,7 +405,7 @@ namespace ElementIsQueuedAgainAndSubtracted.Faulty
 
     public sealed class Outbox(IPages pages, MemoryTrace trace)
     {
-        readonly Queue<byte[]> _frames = new();
+        readonly Queue<byte[]> _frames = new(); // MT5001
 
         public void Push()
         {

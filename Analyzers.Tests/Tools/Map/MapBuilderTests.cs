@@ -92,7 +92,7 @@ public sealed class MapBuilderTests
         );
 
     [Fact]
-    public void MinorFlowsThatReachALimit_ChangeNoFinding()
+    public void MinorFlows_DisplaceNoOtherFlow()
     {
         var pieces = Enumerable.Range(0, 180).Select(n => $"{n} => cache.Bytes({n}).AsSpan(0, 4).ToArray(),");
         var moves = Enumerable.Range(0, 180).Select(n => $"var v{n + 1} = v{n};");
@@ -114,7 +114,7 @@ public sealed class MapBuilderTests
                 """
         );
 
-        Assert.Contains(
+        Assert.DoesNotContain(
             HolderAnalysis.Run(SolutionHolders.Analyze([project]).NewGraph(HolderRun.Token), listsMinor: true),
             holder => holder.IsLimit
         );

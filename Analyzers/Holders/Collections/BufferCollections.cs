@@ -18,6 +18,7 @@ internal sealed class BufferCollections
 {
     private readonly FlowGraph _graph;
     private readonly Caches _caches;
+    private readonly Tiers _tiers;
     private readonly Removals _removals;
     private readonly CollectionCounts _counts;
 
@@ -30,6 +31,7 @@ internal sealed class BufferCollections
             .Select(payload => payload.Entry);
         _caches = new(graph, sources, [.. entries.OfType<ValueShape>()]);
         (_graph, _removals) = (graph, new(graph, stores: []));
+        _tiers = new(graph, _caches);
         _counts = new(graph, places, _removals);
     }
 
@@ -58,14 +60,21 @@ internal sealed class BufferCollections
         if (_graph.Shapes.ProjectOf(place.Field!)!.ContractOf(place.Field!).Owns is not null)
             return new(HolderState.Counted, "it has [OwnsMemory]");
         if (
-            _caches.IsStorageOrInEntry(place)
-            || _caches.WithEntriesOf(place).Any(cache => LosesEntriesWith(cache, place))
+            _caches.IsInEntry(place)
+            || _tiers.IsOfFirstTier(place)
+            || _caches.WithEntriesOf(place).Any(storage => Links(storage, place))
         )
             return new(HolderState.Cache, "it is a part of the cache");
         return _counts.Of(place) is { } count
             ? new(HolderState.Counted, "the size of its content is counted", count.Syntax) { Counter = count.Counter }
             : new(HolderState.Uncounted, "nothing counts its bytes");
     }
+
+    /// <summary>The storage of a second tier needs a count itself. Its links need none, because a finding at that storage stands for them.</summary>
+    private bool Links(AccessSlot storage, AccessSlot place) =>
+        storage != place
+        && (!_caches.Storage.Contains(place) || _counts.Of(storage) is not null)
+        && LosesEntriesWith(storage.Field!.ContainingType, place);
 
     /// <summary>A collection of entries only links them if their cache can take one out. Otherwise it keeps them after their eviction.</summary>
     private bool LosesEntriesWith(INamedTypeSymbol cache, AccessSlot place) =>

@@ -55,7 +55,7 @@ internal sealed class CollectionCounts
             from fact in solver.Types.In(node.Shape, new() { Acquisition = new(node.Syntax, node.Function) })
             select (scope, node, fact);
         foreach (var (scope, node, fact) in starts)
-            solver.Start(scope, node, fact, calls: StepQueue.MaxCalls - MaxCalls);
+            solver.Start(scope, node, fact, calls: Limits.Calls - MaxCalls);
         solver.Run();
         return new(solver, _graph);
     }

@@ -193,10 +193,11 @@ internal sealed class PointGraph
         return ordered;
     }
 
+    /// <summary>A literal needs a point only if it is all that a <c>return</c> or a condition has.</summary>
     private static bool HasPoint(IOperation operation) =>
         operation.IsImplicit
             ? operation is IAssignmentOperation or IFlowCaptureReferenceOperation || MayThrow(operation)
-            : operation is not (IArgumentOperation or ILiteralOperation);
+            : operation is not (IArgumentOperation or ILiteralOperation { Parent: not null });
 
     private static bool MayThrow(IOperation operation) =>
         operation

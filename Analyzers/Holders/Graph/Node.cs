@@ -66,9 +66,12 @@ internal sealed class Node(ValueShape shape, FlowFunction function, SyntaxNode s
             .Where(term => term != this);
 
     /// <summary>For a task, the calls that it stands for: <c>Task.WhenAll(SendAsync(copy), flush)</c> has the send, too.</summary>
-    public List<FlowCall> TaskCalls()
+    public List<FlowCall> TaskCalls() => [.. Tasks().Select(task => task.ResultOf?.Call).OfType<FlowCall>()];
+
+    /// <summary>This task, and those that it stands for.</summary>
+    public List<Node> Tasks()
     {
-        return [.. Graphs.Closure([this], TasksIn).Select(task => task.ResultOf?.Call).OfType<FlowCall>()];
+        return Graphs.Closure([this], TasksIn);
 
         static IEnumerable<Node> TasksIn(Node task) =>
             task.ResultOf is var (call, _)

@@ -115,6 +115,8 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
             .Select(HeldIn)
             .FirstOrDefault();
 
+    public static bool IsDictionary(ITypeSymbol type) => ElementOf(type)?.Name == nameof(KeyValuePair<,>);
+
     public bool Holds(ShapeKind kind) =>
         ((_kindsHeld ??= Layers.Aggregate(0, (kinds, layer) => kinds | 1 << (int)layer.Kind)) & 1 << (int)kind) != 0;
 

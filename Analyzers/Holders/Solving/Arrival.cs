@@ -21,9 +21,18 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
 
     /// <summary>The bytes are in the key of a dictionary.</summary>
     public bool IsKey =>
-        Field?.Type is { } collection
-        && ValueShape.ElementOf(collection)?.Name == nameof(KeyValuePair<,>)
-        && Stored.Path?.Head == AccessSlot.At(0);
+        Field?.Type is { } collection && ValueShape.IsDictionary(collection) && Stored.Path?.Head == AccessSlot.At(0);
+
+    /// <summary><c>while (…) { await SendAsync(copy); copy = Next(); }</c>: a variable takes the bytes to an <c>await</c> of the next iteration.</summary>
+    /// <remarks>A variable has only the definitions that reach it. A write into an object has no such order.</remarks>
+    public bool IsInNextIteration =>
+        Step
+            is { Node: { Sink: { Kind: SinkKind.Await } wait, Function: var function }, Fact.Acquisition: { } acquired }
+        && acquired.Function == function
+        && function.Control.IsBefore(wait.Syntax, acquired.Syntax)
+        && function.Control.IsInLoop(wait.Syntax)
+        && Step.History.TakeWhile(step => step.Fact.Acquisition == acquired)
+            .All(step => step.Fact.Write is null && step.Node.Function == function);
 
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
@@ -31,7 +40,7 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
     public PayloadFact Stored =>
         Step.Payload with
         {
-            Path = AccessPath.Concat(Step.Payload.Write!.Holder!.Rest, Step.Payload.Path),
+            Path = AccessPath.Concat(Step.Payload.Write!.Holder!.Rest, Step.Payload.Path)?.WithOneLink(),
             Write = null,
         };
 }

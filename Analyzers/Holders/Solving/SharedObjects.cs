@@ -32,12 +32,7 @@ internal sealed class SharedObjects(FlowGraph graph)
         var isCollection =
             graph.Shapes.Of(field.Type!) is
             { Kind: ShapeKind.Container or ShapeKind.Object, Type.IsReferenceType: true };
-        return isFilledInPlace
-            && isCollection
-            && (
-                field.IsReadOnly
-                || graph.UsesOf(field, EdgeKind.Write).TrueForAll(write => write.Function.IsConstructor)
-            );
+        return isFilledInPlace && isCollection && graph.IsSetOnlyByConstructors(field);
     }
 
     /// <summary>The values that the holder's object starts as, each with the payload as it lies in that object.</summary>

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Holders.Graph;
+
 namespace MemTrace.Analyzers.Holders.Solving;
 
 /// <summary>Says of a node that it has a number which is computed from payload.</summary>
@@ -6,6 +8,12 @@ namespace MemTrace.Analyzers.Holders.Solving;
 internal sealed record SizeFact(SizeUnit Unit, byte ElementSize = 1) : FlowFact
 {
     public bool IsNegated { get; init; }
+
+    /// <summary>
+    /// Set for a number that was read beside the payload, or that a delegate has returned for it. It is a size only if one was put into
+    /// that slot.
+    /// </summary>
+    public AccessSlot? ReadFrom { get; init; }
 
     /// <param name="factor">Null if it is no constant.</param>
     public SizeFact Times(long? factor) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
@@ -7,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.Solving;
 /// <summary>Where a size comes from, and what each kind of edge makes of it.</summary>
 internal static class SizeTransfer
 {
-    /// <summary>The size that an edge computes from payload. A number or a reservation that is stored beside payload stands for its size.</summary>
+    /// <summary>The size that an edge computes from payload. A reservation that is stored beside payload stands for its size.</summary>
     public static SizeFact? Measure(Edge edge, PayloadFact payload)
     {
         var isReservation =
@@ -21,7 +22,9 @@ internal static class SizeTransfer
         return new(countsBuffers ? SizeUnit.Buffers : SizeUnit.Elements, edge.From.Shape.ElementSize)
         {
             Acquisition = payload.Acquisition,
-            IsPossible = ReadsContent(edge),
+            Buffer = payload.Buffer,
+            ReadFrom = isReservation ? null : SlotOfNumber(edge, payload),
+            IsPossible = ReadsContent(edge) || IsLeftToImplementations(edge, payload),
         };
     }
 
@@ -45,10 +48,32 @@ internal static class SizeTransfer
         && !payload.IsUnderConstruction
         && (edge.Kind is EdgeKind.Measure or EdgeKind.Load || edge.From.Shape.IsBuffer);
 
+    /// <summary><c>message.Size</c>, <c>weigh(page)</c>. Null for a number of a cache's entry, and for one that an attribute calls a size.</summary>
+    private static AccessSlot? SlotOfNumber(Edge measure, PayloadFact payload)
+    {
+        if (measure.Kind != EdgeKind.Load)
+            return ReaderOf(measure)?.MethodKind == MethodKind.DelegateInvoke ? AccessSlot.Returned : null;
+        var isKnownSize = payload.Path is null || (measure.Slot!.Field is { } field && IsAnnotatedSize(field, measure));
+        return isKnownSize ? null : measure.Slot;
+    }
+
+    /// <summary><c>sizer.SizeOf(page)</c> on an interface: an implementation that measures the bytes gives a definite size of its own.</summary>
+    private static bool IsLeftToImplementations(Edge measure, PayloadFact payload) =>
+        ReaderOf(measure) is { IsAbstract: true } reader
+        && !reader.IsLibrary()
+        && !IsAnnotatedSize(reader, measure)
+        && !(payload is { Path: null, Entry: { } entry } && entry.MayBe(reader.ContainingType));
+
+    private static bool IsAnnotatedSize(ISymbol member, Edge use) =>
+        use.Function.Project.ContractOf(member) is { Bytes: not null } or { Counts: true };
+
+    private static IMethodSymbol? ReaderOf(Edge measure) =>
+        measure.To.ResultOf is var (call, _) && call.Syntax == measure.Syntax ? call.Method : null;
+
     /// <summary><c>page[0]</c>, <c>ReadInt32(page)</c>: a number in the bytes is their size only if their format says so.</summary>
     private static bool ReadsContent(Edge measure)
     {
-        var reader = measure.To.ResultOf is var (call, _) && call.Syntax == measure.Syntax ? call.Method : null;
+        var reader = ReaderOf(measure);
         var isElement =
             measure.Kind == EdgeKind.Move || reader?.AssociatedSymbol is IPropertySymbol { IsIndexer: true };
         return measure.From.Shape.IsBuffer && (isElement || reader?.HasTag("decodes") == true);

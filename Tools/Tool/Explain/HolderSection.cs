@@ -45,9 +45,17 @@ internal static class HolderSection
 
     private static List<string> Describe(HolderStore store) =>
         Outline.Under(
-            $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.",
+            $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.{ExcuseOf(store.Verdict)}",
             store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}")
         );
+
+    private static string ExcuseOf(StoreVerdict verdict) =>
+        verdict switch
+        {
+            { Excuse: null } or { State: HolderState.LeftToPaths } => "",
+            { State: HolderState.Undecided } => $" Presumption: {verdict.Excuse}.",
+            _ => $" Proof: {verdict.Excuse}.",
+        };
 
     private static string WordFor(HolderState state) =>
         state switch

@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>An addition or subtraction, or the call of a helper that makes one.</summary>
 internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Function, Identity Bytes, ISymbol Counter)
 {
-    /// <summary>The helper has a path without it. One that adds is trusted to say so, if it has a result.</summary>
+    /// <summary>The call may return without it, and its caller does not ask whether it has counted.</summary>
     public bool IsConditional { get; init; }
 
     /// <summary>The code that ends a scoped count: subtractions, a <c>using</c> or the helper's call. Empty if that is not known.</summary>
@@ -16,8 +16,8 @@ internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Fun
     /// <summary>It ends in a task, and not before the last <c>await</c> at which that task has the bytes.</summary>
     public bool EndsWithTask { get; init; }
 
-    /// <summary>The amount is read from the bytes, and need not be their size.</summary>
-    public bool IsPossible { get; init; }
+    /// <summary>The parts of its amount that come from the bytes.</summary>
+    public IReadOnlyList<Term> Terms { get; init; } = [];
 
     /// <summary>The amount is a multiple of the size, so it may be meant for several copies.</summary>
     public bool IsScaled { get; init; }
@@ -27,6 +27,13 @@ internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Fun
 
     public bool IsEnd => Kind is CountKind.Subtraction or CountKind.Release;
 }
+
+/// <summary>One way in which some bytes, or a number about them, reach a count.</summary>
+/// <param name="Step">Where they arrive in the count's function: at the counter, or at the argument of a helper.</param>
+/// <param name="Size">The number that the counter gets. Null if it gets the bytes themselves.</param>
+/// <param name="Buffer">The field of an entry that is measured, if it is only one.</param>
+/// <param name="Collection">The collection of which only one element is counted at a time, or null.</param>
+internal sealed record Term(Step Step, SizeFact? Size, AccessSlot? Buffer, Node? Collection);
 
 internal enum CountKind
 {

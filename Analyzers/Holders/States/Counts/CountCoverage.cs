@@ -5,10 +5,11 @@ namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>The rule for "counted": every path through the store has a count that is for these bytes, and that lasts while the holder has them.</summary>
 /// <remarks>
-/// <see cref="CountTable"/> has the counts along a chain. <see cref="CountClaims"/> drops those that are for another copy or holder, and
-/// <see cref="CountTiming"/> those that begin late or end early. <see cref="CountPaths"/> looks for a path around all that are left.
+/// <see cref="CountTable"/> has the counts along a chain. <see cref="CountClaims"/> drops those that are for another copy or holder,
+/// <see cref="CountAmounts"/> those that measure something else, and <see cref="CountTiming"/> those that begin late or end early.
+/// <see cref="CountPaths"/> looks for a path around all that are left.
 /// </remarks>
-internal sealed class CountCoverage(CountTable counts, CountClaims claims, CountPaths paths)
+internal sealed class CountCoverage(CountTable counts, CountClaims claims, CountAmounts amounts, CountPaths paths)
 {
     private readonly Dictionary<Chain, List<(Count Count, CountGap Gap)>> _gaps = [];
 
@@ -34,7 +35,7 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
         : CountTiming.IsRefused(count, chain) ? CountGap.Refused
         : IsLate(count, chain) ? CountGap.Late
         : !CountTiming.Lasts(count, chain) ? CountGap.Ended
-        : ClaimOn(count, chain) ?? (count.IsPossible ? CountGap.UnknownAmount : CountGap.None);
+        : ClaimOn(count, chain) ?? amounts.GapOf(count, counts.Along(chain), chain);
 
     private CountGap? ClaimOn(Count count, Chain chain)
     {
@@ -50,6 +51,7 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
         return counts.Along(chain).Exists(inner => IsCallOf(count, inner)) ? CountGap.JudgedInHelper
             : claims.OwnerOf(count, chain) is not null ? CountGap.OtherHolder
             : claims.IsForOtherImplementation(count, chain) ? CountGap.OtherImplementation
+            : claims.MayBeForOtherCopy(count, chain) ? CountGap.FurtherCopy
             : null;
     }
 
@@ -76,6 +78,12 @@ internal enum CountGap
     /// <summary>It measures another copy, which is stored too.</summary>
     OtherCopy,
 
+    /// <summary>It measures another buffer of the same entry.</summary>
+    OtherBuffer,
+
+    /// <summary>It measures one element, and the holder has the whole collection.</summary>
+    OneElement,
+
     /// <summary>It ends when the bytes leave another holder.</summary>
     OtherHolder,
 
@@ -100,9 +108,12 @@ internal enum CountGap
     /// <summary>The same, but no run may take that path. This gap and the next ones prove no fault.</summary>
     MaybeBypassed,
 
-    /// <summary>An <c>await</c> has one more copy than is counted.</summary>
+    /// <summary>One more copy is alive than is seen to be counted.</summary>
     FurtherCopy,
 
-    /// <summary>Its amount is read from the bytes.</summary>
+    /// <summary>It leaves out a buffer of the entry, which may be small or a view of another.</summary>
+    SomeBuffers,
+
+    /// <summary>No size of the bytes is seen to reach it, or only on some paths.</summary>
     UnknownAmount,
 }

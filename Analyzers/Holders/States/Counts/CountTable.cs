@@ -11,6 +11,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 {
     private readonly Dictionary<Identity, List<Count>> _counts = [];
     private readonly Dictionary<Chain, List<Count>> _along = [];
+    private readonly Dictionary<Identity, bool> _isEnded = [];
+    private readonly Dictionary<(FlowCall, CalleeScope), (bool Adds, bool Ends)> _isCertain = [];
+    private readonly Elements _elements = new(graph.Shapes);
     private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
     private readonly Dictionary<FlowFunction, bool> _subtracts = [];
     private readonly Dictionary<AccessSlot, List<Count>> _ofContent = [];
@@ -37,7 +40,10 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         {
             // using var copy = CountedCopy(); the caller ends the count that its helper has begun.
             var own = Of(bytes);
-            if (bytes.Acquisition is { } acquired && CountScopes.AreEndedAfter(acquired, own))
+            if (
+                bytes.Acquisition is { } acquired
+                && _isEnded.GetOrCompute(bytes, _ => CountScopes.AreEndedAfter(acquired, own))
+            )
                 counts = counts.ConvertAll(count =>
                     count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count
                 );
@@ -153,26 +159,31 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 
         // A recursive call adds nothing to what its function does.
         _counts[bytes] = [];
-        var direct = solver
-            .Counts.ListAt(bytes)
-            .Select(step => new Count(
-                KindOf(step),
-                step.Node.Sink!.Syntax,
-                step.Node.Function,
-                bytes,
-                step.Node.Sink.Counter!
-            )
-            {
-                IsScaled = step.Fact is SizeFact { Unit: SizeUnit.Multiple },
-                IsPossible = step.Fact is SizeFact { IsPossible: true },
-            });
-        var inCallees = solver.Calls.ListAt(bytes).SelectMany(use => AtCall(use.Call, use.Callee, bytes));
-        var distinct = direct.Concat(inCallees).GroupBy(count => count with { Ends = [] }, (_, same) => same.First());
-        return _counts[bytes] = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax, SourceOrder.Comparer)]);
+        var direct = solver.Counts.ListAt(bytes).Select(AtCounter);
+        var inCallees = solver.Calls.ListAt(bytes).SelectMany(use => AtCall(use.Call, use.Callee, use.Argument));
+        var distinct = direct
+            .Concat(inCallees)
+            .GroupBy(
+                count => count with { Ends = [], Terms = [] },
+                (_, same) => same.First() with { Terms = [.. same.SelectMany(count => count.Terms).Distinct()] }
+            );
+        var paired = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax, SourceOrder.Comparer)]);
+        return _counts[bytes] = paired.ConvertAll(Elements.SummedOverLoop);
+    }
+
+    private Count AtCounter(Step step)
+    {
+        var (sink, size) = (step.Node.Sink!, step.Fact as SizeFact);
+        var count = new Count(KindOf(step), sink.Syntax, step.Node.Function, step.Identity, sink.Counter!)
+        {
+            IsScaled = size?.Unit == SizeUnit.Multiple,
+            Terms = [new(step, size, step.Fact.Buffer, _elements.CollectionBehind(step))],
+        };
+        return count with { IsConditional = CountResults.IgnoresRefusal(count) };
     }
 
     /// <summary>The counts that a helper makes for its argument, as its caller sees them.</summary>
-    private IEnumerable<Count> AtCall(FlowCall call, CalleeScope callee, Identity bytes)
+    private IEnumerable<Count> AtCall(FlowCall call, CalleeScope callee, Step argument)
     {
         var (helper, inside) = (callee.Function, Of(new(callee, null)));
         if (inside is [])
@@ -182,13 +193,16 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             .Awaits.ListAt(callee)
             .Where(wait => wait.IsInAwaitedTask)
             .Select(wait => wait.Node.Sink!.Syntax);
-        var (alwaysAdds, alwaysEnds) = (HasResult(call.Method) || AlwaysRun(ends: false), AlwaysRun(ends: true));
+        var (alwaysAdds, alwaysEnds) = _isCertain.GetOrCompute((call, callee), _ =>
+            (AlwaysRun(ends: false) || CountResults.TellsCaller(inside, helper, call), AlwaysRun(ends: true))
+        );
+        var collection = _elements.CollectionBehind(argument);
         return from inner in inside
-            select new Count(inner.Kind, call.Syntax, call.Caller, bytes, inner.Counter)
+            select new Count(inner.Kind, call.Syntax, call.Caller, argument.Identity, inner.Counter)
             {
                 IsConditional = !(inner.IsEnd ? alwaysEnds : alwaysAdds),
                 IsScaled = inner.IsScaled,
-                IsPossible = inner.IsPossible,
+                Terms = [.. inner.Terms.Select(AtArgument)],
                 IsDelayed =
                     !inner.IsEnd
                     && inner
@@ -202,14 +216,16 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 Ends = inner.Ends.Count > 0 && !MayRunOn(call.Results[0]?.Shape) ? [call.Syntax] : [],
             };
 
+        Term AtArgument(Term inner) =>
+            new(
+                argument,
+                inner.Size,
+                inner.Buffer ?? argument.Fact.Buffer,
+                collection ?? (inner.Collection is null ? null : argument.Node)
+            );
+
         bool AlwaysRun(bool ends) =>
             CountScopes.AlwaysRun(inside.FindAll(count => count.IsEnd == ends && !count.IsConditional), helper, call);
-    }
-
-    private static bool HasResult(IMethodSymbol helper)
-    {
-        var onlyEnds = helper.ReturnsVoid || (helper.ReturnType is INamedTypeSymbol { Arity: 0 } type && type.IsTask());
-        return !onlyEnds || helper.Parameters.Any(parameter => parameter.RefKind == RefKind.Out);
     }
 
     /// <summary>A task, a sequence or a delegate that a helper returns may still be counting.</summary>

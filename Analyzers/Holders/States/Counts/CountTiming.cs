@@ -27,7 +27,8 @@ internal static class CountTiming
         {
             HolderKind.Await => !count.IsEnd
                 && count.Function == chain.Store.Function
-                && count.Function.Control.IsBefore(chain.Store.Syntax, count.Syntax),
+                && count.Function.Control.IsBefore(chain.Store.Syntax, count.Syntax)
+                && !chain.Arrival.IsInNextIteration,
             HolderKind.Task => count.IsDelayed && IsInsideTask(count.Syntax, chain),
             _ => false,
         };
@@ -35,7 +36,7 @@ internal static class CountTiming
     /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
     public static bool RunsAfterWait(Count count, Chain chain)
     {
-        if (count.IsEnd || EngineChoice.PathsCheckTiming(chain) || !count.Function.IsLambda)
+        if (count.IsEnd || EngineChoice.PathsCheckCounts(chain) || !count.Function.IsLambda)
             return false;
 
         return chain.Arrival.Kind == HolderKind.Field
@@ -86,7 +87,7 @@ internal static class CountTiming
     private static bool EndsBefore(Count count, Chain wait)
     {
         // A variable is often read after the wait only for its length.
-        if (count.Ends is [] || EngineChoice.PathsCheckTiming(wait) || !wait.Arrival.Step.IsInAwaitedTask)
+        if (count.Ends is [] || EngineChoice.PathsCheckCounts(wait) || !wait.Arrival.Step.IsInAwaitedTask)
             return false;
 
         var ends = count.Ends.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));
@@ -110,6 +111,6 @@ internal static class CountTiming
         );
 
     /// <summary>A function that has returned the bytes has ended its own counts. An iterator that yields them has not.</summary>
-    private static bool ReturnsBytes(FlowFunction function, Chain chain) =>
+    public static bool ReturnsBytes(FlowFunction function, Chain chain) =>
         chain.Links.Any(link => link.Step.Node == function.Outputs[0] && link.Syntax is not YieldStatementSyntax);
 }

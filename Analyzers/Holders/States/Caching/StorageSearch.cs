@@ -10,23 +10,20 @@ internal sealed class StorageSearch(FlowGraph graph)
 {
     /// <summary>For the result of each helper, the ports of the inputs that it comes from.</summary>
     private readonly Dictionary<Node, List<int>> _inputs = [];
-    private readonly Dictionary<Source, List<Node>> _origins = [];
 
-    public IEnumerable<AccessSlot> FieldsBehind(Source source) =>
-        from node in OriginsOf(source)
-        from edge in node.In
-        where edge is { Kind: EdgeKind.Load, Slot.Field: not null }
-        select edge.Slot!;
+    /// <summary>One for each implementation of the source.</summary>
+    public IEnumerable<LenderBody> BodiesOf(Source source) =>
+        from result in ResultsOf(
+            graph.Dispatch.ImplementationsOf(source.Method, source.Method.ContainingType),
+            source.Port
+        )
+        let origins = Graphs.Closure([result], Before)
 
-    /// <summary>Whether a source can return what another source has returned.</summary>
-    public bool Forwards(Source source) => OriginsOf(source).Exists(origin => origin.IsFromSource());
-
-    private List<Node> OriginsOf(Source source) =>
-        _origins.GetOrCompute(source, _ =>
-            Graphs.Closure(
-                ResultsOf(graph.Dispatch.ImplementationsOf(source.Method, source.Method.ContainingType), source.Port),
-                Before
-            )
+        select new LenderBody(
+            source,
+            result.Function.Symbol.ContainingType,
+            [.. origins.SelectMany(origin => origin.In).Where(edge => edge.Kind == EdgeKind.Load)],
+            [.. origins.Where(origin => origin.IsFromSource()).Select(origin => origin.ResultOf!.Value.Call)]
         );
 
     private List<Node> ResultsOf(IEnumerable<IMethodSymbol> methods, int port) =>
@@ -79,4 +76,15 @@ internal sealed class StorageSearch(FlowGraph graph)
             select origin.InputPort;
         return _inputs[result] = [.. origins.Exists(origin => origin.IsFromSource()) ? inputs : inputs.Append(0)];
     }
+}
+
+/// <summary>What one implementation of a source returns.</summary>
+/// <param name="Source">The annotated member.</param>
+/// <param name="Class">The class that has the implementation.</param>
+/// <param name="Loads">The reads of fields and tuples that its result comes from.</param>
+/// <param name="Forwarded">The calls of other sources whose results it can return.</param>
+internal sealed record LenderBody(Source Source, INamedTypeSymbol Class, List<Edge> Loads, List<FlowCall> Forwarded)
+{
+    public IEnumerable<AccessSlot> Fields =>
+        Loads.Select(load => load.Slot!).Where(slot => slot.Field is not null).Distinct();
 }

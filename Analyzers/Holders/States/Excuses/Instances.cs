@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -10,17 +11,11 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
 {
     private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
 
-    public StoreVerdict? DoubtAbout(Chain chain) =>
-        AboutLinkedObject(chain) ?? AboutWrittenObject(chain) ?? AboutReadObject(chain);
-
     /// <summary>What an entry refers to can be a part of its cache, such as a pool. It can also be a service that outlives the entry.</summary>
-    private StoreVerdict? AboutLinkedObject(Chain chain) =>
-        solver.LinksCachedObjects(chain.Arrival.Step)
-            ? new(HolderState.Undecided, "its object may be a part of the cache") { ProvenanceOfReads = null }
-            : null;
+    public bool IsLinkedFromEntry(Chain chain) => solver.LinksCachedObjects(chain.Arrival.Step);
 
     /// <summary><c>target.Items.Add(source.Items[0])</c> takes no memory outside the cache if the target is cached too.</summary>
-    private StoreVerdict? AboutWrittenObject(Chain chain)
+    public SyntaxNode? MoveBetweenEntries(Chain chain)
     {
         if (chain is not { Arrival.Field: { } holder, Payload.IsCopy: false })
             return null;
@@ -31,20 +26,14 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
             accesses is [{ Role: LinkRole.Move }, .., { Role: LinkRole.Origin }]
             && accesses.TrueForAll(access => solver.CachedObjects.Contains(access.Step.Edge!.From));
 
-        // As with any part of a cache, the reads are followed from the lender's calls.
-        return staysInEntries
-            ? new(HolderState.Undecided, "they may only move between cached entries", accesses[0].Syntax)
-            {
-                ProvenanceOfReads = null,
-            }
-            : null;
+        return staysInEntries ? accesses[0].Syntax : null;
     }
 
     /// <summary>
     /// <c>_replies.Put(copy); _requests.Put(received); Keep(_requests.Take());</c>: the chain reads an object that is filled in the
     /// same way, but never with payload.
     /// </summary>
-    private StoreVerdict? AboutReadObject(Chain chain)
+    public SyntaxNode? ReadOfOtherObject(Chain chain)
     {
         if (
             chain.Start is not HolderScope { Holder: var holder }
@@ -60,9 +49,7 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
             .SelectMany(load => load.To.ArgumentOf, (_, use) => use.Call)
             .Where(call => fills.Any(fill => SymbolFacts.Same(fill.Method, call.Method)))
             .ToList();
-        return ownFills is [] || ownFills.Exists(fills.Contains)
-            ? null
-            : new(HolderState.Undecided, "they may be in another object of the same class", read.Syntax);
+        return ownFills is [] || ownFills.Exists(fills.Contains) ? null : read.Syntax;
     }
 
     /// <summary>The calls of a chain whose receiver is a field with an object of the holder's class.</summary>

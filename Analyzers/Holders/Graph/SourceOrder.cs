@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Analyzers.Holders.States;
+namespace MemTrace.Analyzers.Holders.Graph;
 
 /// <summary>Orders code by file, and then by position. With positions alone, a new comment in one file could change a result.</summary>
 internal static class SourceOrder

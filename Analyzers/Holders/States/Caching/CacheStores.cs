@@ -1,0 +1,66 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Finds the stores whose bytes stay a part of a cache.</summary>
+internal sealed class CacheStores(
+    Caches caches,
+    Tiers tiers,
+    StoreIndex stores,
+    Removals removals,
+    CountTable counts,
+    FieldCounts fields,
+    CountCoverage coverage
+)
+{
+    private readonly Dictionary<ISymbol, bool> _hasCount = new(SymbolEqualityComparer.Default);
+
+    public bool IsEntryOrLink(Chain chain) => stores.IsCached(chain) && EndsWithEntry(chain);
+
+    /// <summary>Each insertion into a second tier needs its count. The tier's other fields only link what it has counted.</summary>
+    public bool IsInCountedTier(Chain chain)
+    {
+        if (!stores.Foreign.Contains(chain) || tiers.CacheOf(chain) is not { } tier || !EndsWithEntry(chain))
+            return false;
+        var movesWithinTier =
+            chain.Start is HolderScope read
+            && SymbolFacts.Same(caches.CacheOf(read.Holder), tier)
+            && !fields.MayEnd(chain);
+        var entersStorage = chain.Payload.Write!.Place!.Slots.Any(slot =>
+            caches.Storage.Contains(slot) && caches.IsCollection(slot)
+        );
+        var isInsertion = chain.Payload.IsCopy || (entersStorage && !movesWithinTier);
+        return stores.SiblingsOf(chain).Prepend(chain).Any(IsCountedInTier)
+            || (!isInsertion && _hasCount.GetOrCompute(tier, _ => stores.Foreign.Any(IsCountedInTier)));
+
+        bool IsCountedInTier(Chain store) =>
+            stores.Foreign.Contains(store)
+            && SymbolFacts.Same(tiers.CacheOf(store), tier)
+            && coverage.CountOf(store) is not null;
+    }
+
+    /// <summary>Whether a field of a cache loses an entry when the storage does.</summary>
+    private bool EndsWithEntry(Chain chain)
+    {
+        var field = chain.Arrival.Field!;
+
+        // An injected eviction policy links the entries, and the cache takes them out again. An injected event bus keeps them.
+        if (caches.ServiceOf(chain.Arrival) is { } service)
+            return removals.IsEmptiedBy(field, service.Field!.ContainingType);
+        if (caches.StorageBeside(chain.Arrival) is not [_, ..] storage)
+            return true;
+
+        var outlivesStorage = !removals.MayBeEmptied(field) && storage.Exists(Evicts);
+        var getsEvictedEntry =
+            chain.StartsAtStorage
+            && !counts.Along(chain).Exists(count => !count.IsEnd)
+            && !storage.Exists(entries => fields.IsEmptiedWith(field, entries));
+        return !outlivesStorage && !getsEvictedEntry;
+    }
+
+    /// <summary>An array loses an entry whenever its slot is overwritten.</summary>
+    private bool Evicts(AccessSlot storage) => storage.Type is IArrayTypeSymbol || removals.IsEverEmptied(storage);
+}

@@ -1,0 +1,85 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Tells a cache's own entries from the bytes that it keeps for another cache.</summary>
+/// <remarks>
+/// A class is a second tier if it fetches bytes from another cache, or if its lender can return another cache's result. It keeps those
+/// bytes after the first cache has dropped them, so an annotation on it must not excuse its fields.
+/// </remarks>
+internal sealed class Tiers(FlowGraph graph, Caches caches)
+{
+    private readonly Dictionary<ITypeSymbol, List<ITypeSymbol>> _below = new(SymbolEqualityComparer.Default);
+
+    /// <summary>Whether a store that looks like an insertion into a cache is one into a second tier, or into no cache at all.</summary>
+    /// <param name="history">The chains from a source to the store.</param>
+    public bool IsForeign(List<Chain> history)
+    {
+        var (store, origin) = (history[^1], OriginOf(history[0]));
+        var field = store.Arrival.Field!;
+        if (caches.IsInEntry(field) || caches.IsLibraryCache(field))
+            return false;
+
+        if (CacheOf(store) is { } cache)
+        {
+            var (isOwn, isPut) = (caches.IsPartOf(cache, origin), IsPutInto(cache, store));
+            var isPutBack =
+                isOwn && (isPut || history[0].StartsAtStorage) && !history.Exists(chain => chain.Payload.IsCopy);
+            var isFetched = !isOwn && !isPut;
+            return !isPutBack && (isFetched || Forwards(cache));
+        }
+
+        // The write does not go through a cache. The field may be that of a loader, or of another object of the same class.
+        return caches.Storage.Contains(field) && !caches.Storage[field].Any(body => EntersThrough(body.Source.Cache));
+
+        bool EntersThrough(ITypeSymbol lender) =>
+            IsPutInto(lender, store) || (!store.Payload.IsCopy && caches.IsPartOf(lender, origin));
+    }
+
+    /// <summary>The innermost cache whose fields a store goes through.</summary>
+    public INamedTypeSymbol? CacheOf(Chain store) =>
+        store.Payload.Write!.Place!.Slots.Select(caches.CacheOf).LastOrDefault(cache => cache is not null);
+
+    /// <summary>Whether a lender returns from a field, and that lender's class gets nothing from another cache.</summary>
+    public bool IsOfFirstTier(AccessSlot storage) => caches.Storage[storage].Any(body => !Forwards(body.Class));
+
+    public bool Forwards(ITypeSymbol cache) => Below(cache) is not [];
+
+    /// <summary>The other caches whose results the lenders of a type can return.</summary>
+    public List<ITypeSymbol> Below(ITypeSymbol cache) =>
+        _below.GetOrCompute(cache, _ =>
+            [
+                .. from body in caches.Bodies
+                where caches.IsPartOf(cache, body.Class)
+                from call in body.Forwarded
+                where !caches.IsPartOf(cache, call.ReceiverType) && call.Arguments[0]?.InputPort != 0
+                select call.ReceiverType.OriginalDefinition,
+            ]
+        );
+
+    /// <summary>The type on which the lender is called, or the class whose storage is read.</summary>
+    private static ITypeSymbol OriginOf(Chain first) =>
+        first switch
+        {
+            { Start: SourceScope { Storage.Field: { } storage } } => storage.ContainingType,
+            { Links: [{ Step.Node.ResultOf: var (call, _) }, ..] } => call.ReceiverType,
+            _ => first.Links[0].Function.Symbol.ContainingType,
+        };
+
+    /// <summary><c>cache.Put(id, page)</c>, <c>cache.GetOrAdd(id, load)</c>: code outside of the cache passes the bytes to it.</summary>
+    private bool IsPutInto(ITypeSymbol cache, Chain store) =>
+        (
+            from link in store.Links
+            where
+                link is { Role: LinkRole.Call, Call: not null }
+                && !caches.IsPartOf(cache, link.Function.Symbol.ContainingType)
+            from receiver in graph
+                .Dispatch.TargetsOf(link.Call!)
+                .Select(target => target.ContainingType)
+                .Append(link.Call!.ReceiverType)
+            select receiver
+        ).Any(receiver => caches.IsPartOf(cache, receiver));
+}
