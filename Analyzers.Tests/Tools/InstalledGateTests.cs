@@ -58,6 +58,41 @@ public sealed class InstalledGateTests(InstalledTool tool)
         await EnforceAsync(0, "Razor/src/Web");
     }
 
+    [Fact]
+    public async Task BuildThatFollowsReferences_PassesAfterABaseline_AndAfterAMove()
+    {
+        const string Follows = "-p:MemTraceFollowReferences=true";
+        const string ReferenceToEngine = """<ProjectReference Include="../Engine/Engine.csproj" />""";
+        tool.WriteProject("Layers/Core", items: InstalledTool.Analyzers);
+        tool.WriteProject("Layers/Engine", items: InstalledTool.Analyzers + ReferenceToCore);
+        tool.WriteProject("Layers/App", items: InstalledTool.Analyzers + ReferenceToEngine);
+        tool.WriteSolution("Layers");
+        WriteSources("Shop");
+        Assert.Contains("error MT1010: 'Outbox.Items'", await EnforceAsync(1, "Layers", Follows));
+
+        var report = await tool.MemTraceAsync(0, "check", "Layers", "--write-baseline", "--no-restore");
+        Assert.Contains("Following the references of Engine (2 of 2)", report);
+        await EnforceAsync(0, "Layers", Follows, "--no-restore");
+
+        WriteSources("Store");
+        Assert.Contains(
+            "now accepts 'F:Store.Outbox.Items'",
+            await tool.MemTraceAsync(0, "check", "Layers", "--no-restore")
+        );
+        await EnforceAsync(0, "Layers", Follows, "--no-restore");
+        Assert.Contains(
+            "1 suppression, 0 added, 0 dropped",
+            await tool.MemTraceAsync(0, "check", "Layers", "--write-baseline", "--no-restore")
+        );
+
+        void WriteSources(string name)
+        {
+            tool.Write("Layers/Core/Outbox.cs", $"namespace {name};{CountedAbove.Core}");
+            tool.Write("Layers/Engine/Sender.cs", $"namespace {name};{CountedAbove.Engine}");
+            tool.Write("Layers/App/Meter.cs", $"namespace {name};{CountedAbove.App}");
+        }
+    }
+
     private void WriteCore(string folder)
     {
         tool.WriteProject($"{folder}/Core");
@@ -65,6 +100,9 @@ public sealed class InstalledGateTests(InstalledTool tool)
         tool.Write($"{folder}/Core/MemTrace.Annotations.txt", "LendsMemory ; ICache.Get");
     }
 
-    private Task<string> EnforceAsync(int exitCode, string project) =>
-        tool.DotNetAsync(exitCode, "build", project, "-m:1", "-tl:off", "-p:MemTraceAnalysisMode=Enforce");
+    private Task<string> EnforceAsync(int exitCode, string project, params string[] options) =>
+        tool.DotNetAsync(
+            exitCode,
+            ["build", project, "-m:1", "-tl:off", "-p:MemTraceAnalysisMode=Enforce", .. options]
+        );
 }

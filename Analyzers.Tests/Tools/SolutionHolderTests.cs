@@ -288,6 +288,55 @@ public sealed class SolutionHolderTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task WarningThatOnlyAFollowingBuildHas_IsShownAndAccepted()
+    {
+        var projects = Layers();
+        Assert.DoesNotContain(SolutionHolders.Analyze(projects).In(_ => true, HolderRun.Token), found =>
+            found.Id == "MT1010"
+        );
+
+        var accepted = Baseline.Write(await CheckAsync(projects)).Accepted;
+
+        Assert.Equal("F:Outbox.Items", Assert.Single(accepted).Holder);
+        var after = await CheckAsync(Layers());
+        Assert.Empty(after.Shown(listsUndecided: false));
+        Assert.Empty(CheckedBaseline.AllOf(after).SelectMany(baseline => baseline.Notes()));
+
+        LoadedProject[] Layers()
+        {
+            var core = Load("Core", CountedAbove.Core);
+            var engine = Load("Engine", CountedAbove.Engine, core);
+            return [core, engine, Load("App", CountedAbove.App, core, engine)];
+        }
+    }
+
+    [Theory]
+    [InlineData("", "_old", 0)]
+    [InlineData("Nest(cache.Get(1).Data);", "_old", 1)]
+    [InlineData("Nest(cache.Get(1).Data);", "_renamed", 0)]
+    public async Task EntryWithoutAWarning_StaysWhileItsFieldMayBeBehindALimit(string body, string field, int kept)
+    {
+        var members =
+            $"Queue<byte[]> {field} = []; public void Read() {{ {body} }} void Nest<T>(T value) => Nest((value, 1));";
+        var edited = Load("App", $"{HolderRun.Cache}public class Reader(ICache cache) {{ {members} }}");
+        Baseline.Write(await CheckAsync(Load("App", Reader)));
+
+        Baseline.Write(await CheckAsync(edited));
+
+        Assert.Equal(kept, BaselineFile.Read(BaselineOf("App")).Count);
+    }
+
+    [Fact]
+    public async Task LoneProject_IsAnalyzedOnce()
+    {
+        var project = Load("App", Reader);
+
+        await CheckAsync(project);
+
+        Assert.Same(project.Analysis.Holders(HolderRun.Token), SolutionHolders.Analyze([project]));
+    }
+
     private async Task<IEnumerable<string>> NotesAsync(string source) =>
         CheckedBaseline.AllOf(await CheckAsync(Load("App", source))).Single().Notes();
 
@@ -334,6 +383,7 @@ public sealed class SolutionHolderTests : IDisposable
     private async Task<SolutionResult> CheckAsync(params LoadedProject[] projects)
     {
         var holders = new SolutionHolders(projects);
+        await holders.FollowBuildsAsync((_, _, _) => { });
         List<ProjectResult> results = [];
         foreach (var project in projects)
             results.Add(new(project.Path, [holders.AddTo(await TargetResult.CheckAsync(project), project)]));

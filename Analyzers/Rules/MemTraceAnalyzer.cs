@@ -16,6 +16,9 @@ public abstract class MemTraceAnalyzer : DiagnosticAnalyzer
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; }
 
+    /// <summary>Set by a tool that makes the rule for one run. Null in a compiler or an editor.</summary>
+    internal SharedAnalysis? GivenAnalysis { get; set; }
+
     private protected DiagnosticDescriptor Descriptor { get; }
 
     /// <summary>Whether the rule leaves out generated code itself, so that it can show a holder in a Razor file.</summary>
@@ -27,7 +30,7 @@ public abstract class MemTraceAnalyzer : DiagnosticAnalyzer
         // Whether code is generated can be configured; it is not looked at unless the configuration says that it is not generated.
         context.ConfigureGeneratedCodeAnalysis(SeesGeneratedCode ? GeneratedCodeAnalysisFlags.Analyze | GeneratedCodeAnalysisFlags.ReportDiagnostics : GeneratedCodeAnalysisFlags.None);
         context.EnableConcurrentExecution();
-        context.RegisterCompilationStartAction(start => Register(new RuleContext(start)));
+        context.RegisterCompilationStartAction(start => Register(new RuleContext(start, GivenAnalysis)));
     }
 
     /// <summary>Registers what the rule looks at; nothing where the compilation gives no reason to.</summary>

@@ -122,6 +122,40 @@ public sealed class MapBuilderTests
     }
 
     [Fact]
+    public void HoldersInTestProjects_ComeLast()
+    {
+        const string Members = "Page? _last; public void M(ICache cache) => _last = cache.Get(1);";
+        var app = Load($"{HolderRun.Cache}\n#pragma warning disable MT1010\npublic class Reader {{ {Members} }}");
+        var tests = Load($"public class Fake {{ {Members} }}", "Tests", app, Load("", "xunit.core"));
+
+        var cache = Assert.Single(MapOf(tests, app).Caches);
+
+        Assert.Equal(
+            [("Reader._last", MapState.Accepted), ("Fake._last", MapState.Uncounted)],
+            cache.Holders.Select(holder => (holder.Name, holder.State))
+        );
+    }
+
+    [Fact]
+    public async Task StoreThatACheckShowsAsAKeptBorrow_IsUncounted()
+    {
+        var project = Load(
+            HolderRun.Cache
+                + """
+                public class Table(ICache cache)
+                {
+                    byte[]? _last;
+                    public void Load() => _last = cache.Bytes(1);
+                    [LendsMemory] public byte[]? Last() => _last;
+                }
+                """
+        );
+
+        Assert.Equal("MT1007", Assert.Single((await TargetResult.CheckAsync(project)).Findings).Rule.Id);
+        Assert.Equal(MapState.Uncounted, Assert.Single(MapOf(project).Caches.SelectMany(cache => cache.Holders)).State);
+    }
+
+    [Fact]
     public void HolderInGeneratedCode_IsAccepted_AsInACheck()
     {
         const string Reader =

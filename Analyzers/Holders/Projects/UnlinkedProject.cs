@@ -43,13 +43,11 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         IsDeclaredTest ?? References.Any(reference => KnownAssemblies.IsTestFramework(reference.Name));
 
     public static UnlinkedProject Analyzed(Compilation compilation, AnalyzerOptions options) =>
-        new(compilation, ReferencesOf(compilation))
-        {
-            AnnotationFiles = [.. options.AdditionalFiles.Where(AnnotationFile.IsAnnotationFile)],
-            IsAnalyzed = true,
-            ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
-            IsDeclaredTest = BuildProperties.IsTestProject(options),
-        };
+        WithSettings(compilation, options, isAnalyzed: true);
+
+    /// <summary>A project below the analyzed one, in a build in which all projects follow their references.</summary>
+    public static UnlinkedProject Followed(Compilation compilation, AnalyzerOptions options) =>
+        WithSettings(compilation, options, isAnalyzed: false);
 
     /// <inheritdoc cref="CompilationsBelow"/>
     public static List<UnlinkedProject> LoadedBelow(List<UnlinkedProject> roots, ReferenceManifest manifest) =>
@@ -78,8 +76,21 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         return found;
     }
 
+    /// <summary>The project as the holder analysis reads it without the others.</summary>
+    public SourceProject Alone(MemoryContracts? contracts) => new(compilation, contracts, IsTest, ChecksLibraryCaches);
+
     public bool MayHaveSources(CancellationToken cancellationToken) =>
         ChecksLibraryCaches || MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
+
+    private static UnlinkedProject WithSettings(Compilation compilation, AnalyzerOptions options, bool isAnalyzed) =>
+        new(compilation, ReferencesOf(compilation))
+        {
+            AnnotationFiles = [.. options.AdditionalFiles.Where(AnnotationFile.IsAnnotationFile)],
+            IsAnalyzed = isAnalyzed,
+            FollowsReferences = !isAnalyzed,
+            ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
+            IsDeclaredTest = BuildProperties.IsTestProject(options),
+        };
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
     private static UnlinkedProject Loaded(Compilation compilation, ProjectList? list) =>

@@ -49,7 +49,7 @@ internal static class Baseline
         var found =
             from project in file.Projects
             from target in project.Targets
-            from finding in target.Findings.Where(NeedsEntry)
+            from finding in target.Findings.Concat(target.BuildWarnings).Where(NeedsEntry)
             let builds = finding.FoundThrough.Append((project.Path, target.Framework))
             let named = TargetOf(finding, old)
             select new BaselineEntry(
@@ -71,7 +71,10 @@ internal static class Baseline
                     (
                         Entry: entry with
                         {
-                            Builds = [.. entry.Builds.Where(file.IsUnchecked)],
+                            Builds =
+                            [
+                                .. entry.Builds.Where(build => file.IsUnchecked(build) || file.MayBeBehindLimit(entry)),
+                            ],
                         },
                         IsNeeded: file.MayStillApply(entry)
                     )

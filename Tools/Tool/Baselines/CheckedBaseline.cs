@@ -9,10 +9,12 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="solution">The whole check.</param>
 internal sealed class CheckedBaseline(string path, List<ProjectResult> projects, SolutionResult solution)
 {
+    /// <summary>An entry is found by its written target, and by that of today.</summary>
     private readonly ILookup<HolderEntry, EntryUse> _uses = projects
         .SelectMany(project => project.Targets)
         .SelectMany(target => target.EntryUses)
-        .ToLookup(use => use.Entry);
+        .SelectMany(use => new[] { use.Entry, use.Entry with { Member = use.Member } }, (use, key) => (use, key))
+        .ToLookup(pair => pair.key, pair => pair.use);
 
     public string FullPath => path;
 
@@ -61,7 +63,9 @@ internal sealed class CheckedBaseline(string path, List<ProjectResult> projects,
             : null;
 
     /// <summary>Whether the check can have missed its warning.</summary>
-    public bool MayStillApply(BaselineEntry entry) => HasUncheckedBuild(entry);
+    public bool MayStillApply(BaselineEntry entry) => HasUncheckedBuild(entry) || MayBeBehindLimit(entry);
+
+    public bool MayBeBehindLimit(BaselineEntry entry) => UsesOf(entry).Any(use => use.MayBeBehindLimit);
 
     /// <summary>A project or framework that is gone needs no check.</summary>
     public bool IsUnchecked(Build build) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Projects;
 
@@ -7,7 +8,8 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="Entry">The entry as it is written.</param>
 /// <param name="Member">The ID that names its target today.</param>
 /// <param name="HasHolder">Whether it accepts a holder there.</param>
-internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder)
+/// <param name="MayBeBehindLimit">The analysis has stopped early, and has no verdict there. An entry does not name its lender.</param>
+internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder, bool MayBeBehindLimit)
 {
     /// <summary>Reads the file, because a check that writes the baseline does not compile it.</summary>
     public static IEnumerable<EntryUse> AllOf(LoadedProject project, HolderFindings holders)
@@ -18,7 +20,12 @@ internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder
             .EntriesIn(BaselineFile.PathFor(project.Path))
             .Select(entry => HolderEntry.Of(entry.Rule, entry.Member))
             .OfType<HolderEntry>();
+        var hasStopped = holders.Failure is not null || holders.Holders.Any(holder => holder.IsLimit);
         return from target in holders.EntryMatchIn(linked, default).TargetsOf(entries.Concat(HolderEntry.AllOf(linked)))
-            select new EntryUse(target.Entry, target.Member, holders.CountAcceptedBy(target, default) > 0);
+            let hasHolder = holders.CountAcceptedBy(target, default) > 0
+            select new EntryUse(target.Entry, target.Member, hasHolder, hasStopped && !hasHolder && !IsCounted(target));
+
+        bool IsCounted(EntryTarget target) =>
+            holders.Holders.Any(holder => holder.State == HolderState.Counted && target.Contains(holder.Location));
     }
 }

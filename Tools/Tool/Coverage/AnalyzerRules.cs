@@ -16,7 +16,7 @@ internal static class AnalyzerRules
         .. typeof(MemTraceAnalyzer)
             .Assembly.GetExportedTypes()
             .Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(MemTraceAnalyzer)))
-            .Select(type => (MemTraceAnalyzer)Activator.CreateInstance(type)!),
+            .Select(type => Create(type, analysis: null)),
     ];
 
     private static readonly Dictionary<FindingKind, DiagnosticDescriptor> s_descriptors = s_all
@@ -31,6 +31,10 @@ internal static class AnalyzerRules
     public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
     [.. s_all.Where(rule => rule is not (FlowRule or MT1010UncountedHolder or MT1011UncountedCollection))];
 
+    /// <summary>All rules, for one run that reports the findings of this analysis.</summary>
+    public static ImmutableArray<DiagnosticAnalyzer> Reading(SharedAnalysis analysis) =>
+        [.. s_all.Select(rule => Create(rule.GetType(), analysis))];
+
     public static bool IsFault(Diagnostic finding) => finding.Id != Undecided.Id;
 
     /// <summary>The steps of a finding's path. An additional location without a text is not one.</summary>
@@ -42,4 +46,11 @@ internal static class AnalyzerRules
 
     public static Diagnostic DiagnosticOf(Finding finding) =>
         FindingDiagnostic.Create(s_descriptors[finding.Kind], finding);
+
+    private static MemTraceAnalyzer Create(Type type, SharedAnalysis? analysis)
+    {
+        var rule = (MemTraceAnalyzer)Activator.CreateInstance(type)!;
+        rule.GivenAnalysis = analysis;
+        return rule;
+    }
 }

@@ -30,7 +30,15 @@ internal sealed class HolderMapper(HolderFindings findings)
 
     private MapStore Describe(Holder holder, HolderStore store)
     {
-        var verdict = store.Verdict.State == HolderState.LeftToPaths ? VerdictOfPaths(store) : store.Verdict;
+        var verdict = store.Verdict.State switch
+        {
+            HolderState.LeftToPaths => VerdictOfPaths(store),
+            HolderState.Cache or HolderState.Counted or HolderState.Undecided when IsKeptBorrow(store) => new(
+                HolderState.Uncounted,
+                "'memtrace check' finds them kept without a count"
+            ),
+            _ => store.Verdict,
+        };
         var state = verdict.State switch
         {
             >= HolderState.Undecided when IsAccepted(holder, store) => MapState.Accepted,
@@ -68,6 +76,11 @@ internal sealed class HolderMapper(HolderFindings findings)
                 findings.Acceptances.HasEntriesForParts(place)
                 || findings.Acceptances.Cover(Descriptors.MT1007BorrowKept, place, part: null)
             );
+
+    /// <summary>A check shows MT1007 for such a store, whatever the holder analysis says.</summary>
+    private bool IsKeptBorrow(HolderStore store) =>
+        !store.Verdict.OverrulesPaths
+        && findings.About(store, default).Any(finding => finding.Kind == FindingKind.BorrowKept);
 
     private StoreVerdict VerdictOfPaths(HolderStore store)
     {

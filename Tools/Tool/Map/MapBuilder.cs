@@ -90,7 +90,11 @@ internal static class MapBuilder
                 .OrderByDescending(pair => pair.Store.CanGrow && pair.Store.Verdict.State == pair.Holder.State)
                 .GroupBy(
                     pair => (pair.Holder.Kind, pair.Holder.Location),
-                    (_, same) => mapper.Describe(same.First().Holder, same.Select(pair => pair.Store))
+                    (place, same) =>
+                        (
+                            IsInTest: IsInTest(place.Location),
+                            Holder: mapper.Describe(same.First().Holder, same.Select(pair => pair.Store))
+                        )
                 )
             select new MapCache(
                 cache.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat),
@@ -101,8 +105,11 @@ internal static class MapBuilder
                         .Distinct()
                         .Order(StringComparer.Ordinal),
                 ],
-                [.. described.OrderBy(holder => holder.State.Rank)]
+                [.. described.OrderBy(one => (one.IsInTest, one.Holder.State.Rank)).Select(one => one.Holder)]
             );
+
+        bool IsInTest(Location place) =>
+            linked.Projects.Any(project => project.IsTest && project.Compilation.ContainsSyntaxTree(place.SourceTree!));
     }
 
     /// <summary>These are shown even without a holder. An implementation is shown as its annotated interface.</summary>

@@ -52,7 +52,7 @@ internal sealed record MemoryMap(
 /// <param name="Name">The class or interface.</param>
 /// <param name="Place">Null for a library's cache.</param>
 /// <param name="Members">Those that return its bytes.</param>
-/// <param name="Holders">The worst first.</param>
+/// <param name="Holders">The worst first, and those in test projects last.</param>
 internal sealed record MapCache(
     string Name,
     SourceRange? Place,

@@ -32,7 +32,7 @@ internal sealed class AddedSettings(
     public static AnalyzerOptions AddFile(AnalyzerOptions own, string path, string text) =>
         new(own.AdditionalFiles.Add(new TextFile(path, SourceText.From(text))), own.AnalyzerConfigOptionsProvider);
 
-    /// <summary>Null if the project's own value applies. The tool follows references once for the whole solution, and not in each executable.</summary>
+    /// <summary>Null if the project's own value applies. The tool follows references in runs of its own.</summary>
     private string? ValueOf(string key)
     {
         var isTurnedOn =

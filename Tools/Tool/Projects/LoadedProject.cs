@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -19,20 +18,18 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
     /// <summary>The warnings and errors of MSBuild. They may explain compiler errors.</summary>
     public IReadOnlyList<string> BuildMessages { get; init; } = [];
 
+    /// <summary>The analysis of the project alone, which all parts of a command share.</summary>
+    public SharedAnalysis Analysis => SharedAnalysis.OfSnapshot(Compilation, Options);
+
     /// <summary>Whether it sees an attribute or an annotation line. The settings for pools and library caches do not count.</summary>
     public bool HasOwnAnnotations() =>
         SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
 
-    /// <summary>The holders that its analyzers see. They share this work.</summary>
-    public HolderFindings OwnHolders() => SharedAnalysis.OfSnapshot(Compilation, Options).Holders(default);
-
     /// <summary>What the rules about paths find in one of its files.</summary>
     public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
-        SharedAnalysis
-            .OfSnapshot(Compilation, Options)
-            .Findings(
-                Compilation.GetSemanticModel(file),
-                AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file),
-                cancellation
-            );
+        Analysis.Findings(
+            Compilation.GetSemanticModel(file),
+            AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file),
+            cancellation
+        );
 }
