@@ -39,8 +39,9 @@ internal static class ContractCompilation
     /// <summary>Compiles the sources as they are, without the runtime.</summary>
     public static CSharpCompilation CreateBare(params string[] sources) => Bare.AddSyntaxTrees(Parse(sources));
 
-    private static IEnumerable<SyntaxTree> Parse(IEnumerable<string> sources) =>
-        sources.Select((source, index) => CSharpSyntaxTree.ParseText(source, ParseOptions, $"/File{index}.cs"));
+    // AddSyntaxTrees enumerates its argument more than once, and must get the same trees each time.
+    private static SyntaxTree[] Parse(IEnumerable<string> sources) =>
+        [.. sources.Select((source, index) => CSharpSyntaxTree.ParseText(source, ParseOptions, $"/File{index}.cs"))];
 
     public static MemoryContracts Contracts(this Compilation compilation, params string[] annotationLines) =>
         compilation.TryContracts(annotationLines) ?? throw new InvalidOperationException("Nothing is marked.");
