@@ -9,10 +9,12 @@ internal static class SurveyPrograms
     public static IEnumerable<ProofProgram> Generate(int defaultCount)
     {
         Func<int, ProofProgram>[] generators = [.. DifferentialTests.Generators.Values];
-        return Enumerable
-            .Range(Setting("MEMTRACE_SURVEY_FIRST", 0), Setting("MEMTRACE_SURVEY_PROGRAMS", defaultCount))
+        return Numbers(defaultCount)
             .Select(number => generators[number % generators.Length](1 + number / generators.Length));
     }
+
+    public static IEnumerable<int> Numbers(int defaultCount) =>
+        Enumerable.Range(Setting("MEMTRACE_SURVEY_FIRST", 0), Setting("MEMTRACE_SURVEY_PROGRAMS", defaultCount));
 
     private static int Setting(string name, int otherwise) =>
         Environment.GetEnvironmentVariable(name) is { } value

@@ -1,0 +1,74 @@
+using System.Reflection;
+
+namespace MemTrace.Analyzers.Tests.Differential.Recounting;
+
+/// <summary>One object of a compiled engine, with the services that its constructor takes.</summary>
+internal sealed class EngineInstance
+{
+    /// <summary>Is compiled with each engine. It has the peer, and a root that stands in for <c>MemoryTrace.Default</c>.</summary>
+    public static readonly string HostSource = $$"""
+        public sealed class Host(Random random) : {{typeof(RandomPeer).FullName}}(random), IPeer
+        {
+            public static MemTrace.MemoryTrace? Root;
+            public static MemTrace.MemoryTrace Default => Root ??= new("process");
+        }
+        """;
+
+    private readonly FieldInfo _defaultTrace;
+    private readonly FieldInfo[] _counters;
+
+    public EngineInstance(Assembly assembly, Random random)
+    {
+        Type host = assembly.GetType("Host")!;
+        Peer = (RandomPeer)Activator.CreateInstance(host, random)!;
+        _defaultTrace = host.GetField("Root")!;
+        _defaultTrace.SetValue(null, null);
+
+        ConstructorInfo constructor = assembly.GetType("Engine")!.GetConstructors().Single();
+        Services = [.. constructor.GetParameters().Select(parameter => Create(parameter.ParameterType))];
+        Engine = constructor.Invoke(Services);
+        _counters =
+        [
+            .. Engine
+                .GetType()
+                .GetFields(BufferWalk.Members)
+                .Where(field =>
+                    field.IsDefined(typeof(CountsMemoryAttribute))
+                    && field.Name.Contains("Bytes", StringComparison.Ordinal)
+                ),
+        ];
+    }
+
+    public object Engine { get; }
+
+    public RandomPeer Peer { get; }
+
+    public object[] Services { get; }
+
+    /// <summary>What the program's readers see: its own total, and the default trace.</summary>
+    public long ReadCount()
+    {
+        var trace = (MemoryTrace?)_defaultTrace.GetValue(null);
+        trace?.Measure();
+        long own = (long?)Engine.GetType().GetProperty("Bytes")?.GetValue(Engine) ?? 0;
+        return own + (trace?.TotalBytes ?? _counters.Sum(counter => (long)counter.GetValue(Engine)!));
+    }
+
+    public bool HasNegativeAccount() =>
+        Services
+            .Append(Engine)
+            .Where(owner => owner is not MemoryTrace)
+            .SelectMany(owner => owner.GetType().GetFields(BufferWalk.Members).Select(field => field.GetValue(owner)))
+            .Any(value => value is < 0L || (value is long[] areas && areas.Min() < 0));
+
+    public void PutInCache(long id, byte[] block)
+    {
+        foreach (object service in Services)
+            service.GetType().GetMethod("Put")?.Invoke(service, [id, block]);
+    }
+
+    private object Create(Type service) =>
+        service.IsInstanceOfType(Peer) ? Peer
+        : service == typeof(MemoryTrace) ? new MemoryTrace("engine")
+        : Activator.CreateInstance(service)!;
+}
