@@ -35,6 +35,8 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
 
     public Layouts Layouts => field ??= new(this);
 
+    public Leases Leases => field ??= new(this);
+
     public MemberIndex Index => field ??= new(this);
 
     public FlowTable Flows => _flows ??= new(new FlowFacts(this, Inferred));
