@@ -38,7 +38,7 @@ internal static class PresetFile
         "None" => "no rule runs.",
         "Enforce" => "every warning is an error, for builds that must not let one pass.",
         "Strict" => "every warning is an error, and so is a copy that could not be checked.",
-        "All" => "every rule except MT5001 is at least a warning.",
+        "All" => "every rule except MT3006 and MT5001 is at least a warning.",
         _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "Not a mode."),
     };
 
@@ -47,6 +47,8 @@ internal static class PresetFile
         ("None", _) => "none",
         // Correct code can be undecided, so only Strict raises this rule.
         _ when rule.Id == "MT5001" => mode == "Strict" ? "error" : "suggestion",
+        // Something else may count the buffer, so no mode raises this rule.
+        _ when rule.Id == "MT3006" => "suggestion",
         ("Enforce" or "Strict", DiagnosticSeverity.Warning) => "error",
         ("All", DiagnosticSeverity.Info) => "warning",
         (_, DiagnosticSeverity.Error) => "error",

@@ -134,6 +134,12 @@ internal static class Descriptors
         "Parameter {0} is counted but lacks [ReportsMemory]{1}. Add the attribute so that callers do not count it again{2}.",
         "Callers cannot see that the member counts its argument, so they must count it too. The bytes are then counted twice.");
 
+    public static readonly DiagnosticDescriptor MT3006SizeLeavesOutBuffer = Create(
+        "MT3006", RuleCategory.Contracts, "Size leaves out a buffer",
+        "'{0}' leaves out {1}. Add the bytes of each buffer that the object keeps to its size.",
+        "A [MemoryBytes] member reads some array or memory fields of its type, and not the others. Each count that uses it is then too low.",
+        DiagnosticSeverity.Info);
+
     public static readonly DiagnosticDescriptor MT4001UnreadableAnnotation = Create(
         "MT4001", RuleCategory.Configuration, "Annotation line cannot be read",
         "{0}",
