@@ -49,7 +49,8 @@ internal sealed class EngineInstance
     public long ReadCount()
     {
         var trace = (MemoryTrace?)_defaultTrace.GetValue(null);
-        trace?.Measure();
+        foreach (MemoryTrace root in Services.Append(trace).OfType<MemoryTrace>())
+            root.Measure();
         long own = (long?)Engine.GetType().GetProperty("Bytes")?.GetValue(Engine) ?? 0;
         return own + (trace?.TotalBytes ?? _counters.Sum(counter => (long)counter.GetValue(Engine)!));
     }
