@@ -1,15 +1,16 @@
 using System.Collections.Immutable;
-using MemTrace.CodeFixes.Collections;
-using MemTrace.CodeFixes.Counters;
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes;
 
@@ -60,6 +61,9 @@ internal sealed class Fault
 
     /// <summary>The code in that type that changes what its fields hold. A holder has its own list, which also has the assignments of entries to it.</summary>
     public List<CollectionChange> Changes => Source.OncePer(KindOfHolder == HolderKind.Field ? Node : Type, () => CollectionChanges.AllIn(this));
+
+    /// <summary>The functions whose order was asked for so far.</summary>
+    public Dictionary<SyntaxNode, CodeOrder> Orders { get; } = [];
 
     /// <summary>The kind of the holder that the finding names, or null.</summary>
     public HolderKind? KindOfHolder => Enum.TryParse(Property(FindingProperties.HolderKind), out HolderKind kind) ? kind : null;
@@ -115,6 +119,9 @@ internal sealed class Fault
     public ISymbol? SymbolOf(ExpressionSyntax code) => Source.Model.GetSymbolInfo(code, CancellationToken).Symbol;
 
     public ITypeSymbol? TypeOf(ExpressionSyntax code) => Source.Model.GetTypeInfo(code, CancellationToken).Type;
+
+    /// <summary>Tells the host why a fix has no edit, and what to do instead. The cause completes "The fix is refused, because".</summary>
+    public void Refuse(string cause) => Source.Host.OnRejected(Diagnostic, cause);
 
     /// <summary>The value of one of the <see cref="FindingProperties"/>.</summary>
     public string? Property(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;

@@ -28,10 +28,13 @@ internal sealed class FixSite
         Func<AnalyzedDocument, Diagnostic, IEnumerable<FixProposal>> propose
     )
     {
-        (_source, Finding, _propose) = (source, finding, propose);
+        (_source, Original, Finding, _propose) = (source, finding, finding, propose);
         _candidates = Candidates().GetEnumerator();
         Next();
     }
+
+    /// <summary>The finding before any edit.</summary>
+    public Diagnostic Original { get; }
 
     /// <summary>The finding in the current document, or null once it is fixed.</summary>
     public Diagnostic? Finding { get; private set; }
@@ -52,7 +55,12 @@ internal sealed class FixSite
     public bool IsPartlyFixed => _steps > 0 && !IsFixed;
 
     /// <summary>Whether the candidate did its job, given what is left of the finding.</summary>
-    public bool IsProgress(Diagnostic? left) => left is null || (Candidate!.IsStep && HasOtherPath(left));
+    public bool IsProgress(Diagnostic? left) =>
+        left is null || (Candidate!.IsStep && HasOtherPath(left)) || IsOfNextCounter(left);
+
+    /// <summary>A place shows one finding, even if a counter and the budget beside it both lack their update.</summary>
+    private bool IsOfNextCounter(Diagnostic left) =>
+        _steps + 1 < MaximumSteps && CounterFindings.CounterOf(left) != CounterFindings.CounterOf(Finding!);
 
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
     public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old);
@@ -129,7 +137,10 @@ internal sealed class FixSite
     private void Reject(string reason)
     {
         _failure ??= reason;
-        _source.Host.OnRejected(Finding!, reason);
+
+        // An edit that is tried again as a first step has not failed yet.
+        if (_firstStep?.Edit != Candidate!.Edit || _firstStep == Candidate)
+            _source.Host.OnRejected(Original, reason);
         Next();
     }
 

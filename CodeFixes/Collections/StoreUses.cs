@@ -36,26 +36,33 @@ internal static class StoreUses
         "Dispose",
     ];
 
+    /// <summary>Why the fix does not see them all, and what to do. Null if it does.</summary>
     /// <param name="fault">The finding.</param>
     /// <param name="store">The field.</param>
     /// <param name="canResize">Whether code that gets an element can change its size.</param>
-    public static bool AreAllKnown(Fault fault, ISymbol store, bool canResize)
+    public static string? Obstacle(Fault fault, ISymbol store, bool canResize)
     {
         var isCollection = CollectionChanges.IsCollection(store.HeldType());
         var writer = !isCollection && !canResize && store is IPropertySymbol { SetMethod: { } setter } ? setter : store;
-        if (
-            writer.DeclaredAccessibility != Accessibility.Private
-            || store.ContainingType.DeclaringSyntaxReferences.Length > 1
-            || fault.NodeAt(store.Locations[0]) is not { } declaration
-            || !fault.Type.Contains(declaration)
-        )
-            return false;
+        if (writer.DeclaredAccessibility != Accessibility.Private)
+            return $"other classes can change '{store.Name}'. Make it private.";
+        if (store.ContainingType.DeclaringSyntaxReferences.Length > 1)
+            return $"another part of the partial class may change '{store.Name}'. Count it by hand.";
+        if (fault.NodeAt(store.Locations[0]) is not { } declaration || !fault.Type.Contains(declaration))
+            return $"another class declares '{store.Name}'. Change it only through methods of that class.";
         var changes = fault.ChangesOf(store).ToList();
         var startsEmpty = declaration
             .ChildNodes()
             .OfType<EqualsValueClauseSyntax>()
             .All(first => IsNewAndEmpty(fault, first.Value));
-        return startsEmpty && Expressions.UsesOf(fault, store).All(use => IsKnownChange(use) || KeepsEachSize(use));
+        if (!startsEmpty)
+            return $"'{store.Name}' may start with elements, or drop some by itself. Count it by hand.";
+
+        return
+            Expressions.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
+                is { } unknown
+            ? $"'{OneLine.Of(unknown.Parent?.FirstAncestorOrSelf<ExpressionSyntax>() ?? unknown)}' may change what '{store.Name}' holds in a way that the fix cannot count. Count it by hand."
+            : InactiveCode.Obstacle(fault.Type, store.Name);
 
         bool IsKnownChange(ExpressionSyntax use) =>
             IsInitialization(fault, use)

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -63,32 +64,15 @@ internal sealed record TraceAccount(TraceName Name, string Receiver, string Repo
     /// <summary>Whether the methods are those of the class itself.</summary>
     public bool IsOwn => Receiver is "" or "this.";
 
-    /// <summary>The account that a method belongs to. Null if it is not clear which method undoes it.</summary>
-    public static TraceAccount? Of(Fault fault, TraceName name, string receiver, IMethodSymbol method)
-    {
-        var reports = NamesOf(parameter => parameter.Reports is { When: null });
-        var releases = NamesOf(parameter => parameter.Releases);
+    /// <summary>The argument list of <see cref="Report"/>, with <see cref="Category.Amount"/> in it.</summary>
+    public string ReportArguments { get; init; } = Category.Amount;
 
-        // The two methods of a class that counts for itself have no receiver that they could share.
-        return reports is [var report] && releases.Count <= 1
-            ? new(receiver is "" or "this." ? new(report) : name, receiver, report, releases.FirstOrDefault())
-            : null;
+    /// <summary>The same for <see cref="Release"/>.</summary>
+    public string ReleaseArguments { get; init; } = Category.Amount;
 
-        List<string> NamesOf(Func<ParameterContract, bool> fits)
-        {
-            var names = method
-                .ContainingType.GetMembers()
-                .OfType<IMethodSymbol>()
-                .Where(other => other.Parameters is [var amount, ..] && NumericTypes.IsNumeric(amount.Type))
-                .Where(other => fits(fault.Source.Contracts.For(other).Parameter(0)))
-                .Select(other => other.Name)
-                .Distinct()
-                .ToList();
-            return names.Contains(method.Name) ? [method.Name] : names;
-        }
-    }
+    protected override string Addition(string amount) =>
+        $"{Receiver}{Report}({ReportArguments.Replace(Category.Amount, amount)});";
 
-    protected override string Addition(string amount) => $"{Receiver}{Report}({amount});";
-
-    protected override string Subtraction(string amount) => $"{Receiver}{Release}({amount});";
+    protected override string Subtraction(string amount) =>
+        $"{Receiver}{Release}({ReleaseArguments.Replace(Category.Amount, amount)});";
 }

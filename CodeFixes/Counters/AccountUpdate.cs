@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
+using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
@@ -51,6 +52,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             .OfType<ExpressionSyntax>()
             .Any(outer =>
                 Of(fault, outer) is { Adds: true }
+                || AmountCall.At(fault, outer) is { Method.Releases: false }
                 || (
                     fault.SymbolOf(outer) is IMethodSymbol method && fault.Source.Contracts.For(method).Reserves(method)
                 )
@@ -121,7 +123,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             InvocationExpressionSyntax call when fault.SymbolOf(call) is IMethodSymbol method => method
                 is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) }
                 ? OfInterlocked(fault, call)
-                : OfTrace(fault, call, method),
+                : OfTrace(fault, call),
             _ => null,
         };
 
@@ -144,24 +146,9 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
             ? new(Accounts.NameOfCounter(target.ToString()), target.ToString(), interlocked)
             : null;
 
-    private static AccountUpdate? OfTrace(Fault fault, InvocationExpressionSyntax call, IMethodSymbol method)
-    {
-        var contract = fault.Source.Contracts.For(method).Parameter(0);
-        if (
-            contract is { Reports: not { When: null }, Releases: false }
-            || call.ArgumentList.Arguments is not [var amount]
-            || !NumericTypes.IsNumeric(method.Parameters[0].Type)
-        )
-            return null;
-        return
-            TraceAccount.Of(
-                fault,
-                new TraceIdentities(fault).NameOf(call, method),
-                NumberRelease.ReceiverOf(call),
-                method
-            )
-                is { } trace
-            ? new(trace, call, amount.Expression, Adds: !contract.Releases)
+    private static AccountUpdate? OfTrace(Fault fault, InvocationExpressionSyntax code) =>
+        AmountCall.At(fault, code) is { Method: { Adds: true } or { Releases: true } } call
+        && BudgetAccounts.Of(fault, call) is { } account
+            ? new(account, code, call.Amount, call.Method.Adds)
             : null;
-    }
 }

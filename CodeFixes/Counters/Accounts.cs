@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -23,7 +24,8 @@ internal static class Accounts
             .Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol));
         var traces = search
             .ForNumbers(copy)
-            .Select(reporter => TraceAccount.Of(fault, reporter.Trace, reporter.Receiver, reporter.Method));
+            .Concat(search.Budgets().Where(budget => budget.Method.Parameters.Length > 1))
+            .SelectMany(reporter => BudgetAccounts.Of(fault, reporter));
         var used = fault.Updates.Where(update =>
             update.Account is CounterAccount or TraceAccount { IsOwn: true }
             && IsOfType(fault, update.Account, update.Node)
@@ -32,7 +34,7 @@ internal static class Accounts
         [
             .. used.Select(update => update.Account)
                 .Concat(counters)
-                .Concat(traces.OfType<Account>())
+                .Concat(traces)
                 .GroupBy(account => account.Name, (_, forms) => forms.First())
                 .Where(account => !ControlsOtherCollection(fault, account, store)),
         ];
@@ -99,13 +101,20 @@ internal static class Accounts
     public static TraceName NameOfCounter(string target) => new(TraceName.OfReceiver(target, target).Text);
 
     /// <summary>Whether the name that an account has at a place means the same in every member of the type.</summary>
-    public static bool IsOfType(Fault fault, Account account, SyntaxNode place) =>
+    public static bool IsOfType(Fault fault, Account account, SyntaxNode place) => IsOfType(fault, account.Name, place);
+
+    /// <inheritdoc cref="IsOfType(Fault, Account, SyntaxNode)"/>
+    public static bool IsOfType(Fault fault, TraceName name, SyntaxNode place) =>
         !fault
-            .Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(account.Name.Text).ValueText)
+            .Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(name.Text).ValueText)
             .Any(symbol => Expressions.IsVariable(fault, symbol));
 
     /// <summary>Whether code in the span, or a member that it uses, looks at the account. An update must not move across such code.</summary>
-    public static bool IsReadIn(Fault fault, Account account, TextSpan span)
+    public static bool IsReadIn(Fault fault, Account account, TextSpan span) =>
+        ReadsOf(fault, account).Exists(read => span.Contains(read.Span));
+
+    /// <summary>The code that looks at the account, and the uses of the members that do.</summary>
+    public static List<ExpressionSyntax> ReadsOf(Fault fault, Account account)
     {
         var reads = UsesIn(fault.Type, account).Where(use => !AccountUpdate.IsTarget(fault, use)).ToList();
         var readers = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
@@ -118,7 +127,7 @@ internal static class Accounts
                 reads.AddRange(Expressions.UsesOf(fault, reader));
         }
 
-        return reads.Exists(read => span.Contains(read.Span));
+        return reads;
     }
 
     /// <summary>

@@ -1,6 +1,9 @@
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Budgets;
+using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -10,14 +13,24 @@ namespace MemTrace.CodeFixes.Counters;
 internal static class ChangeCount
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault, Func<Account, bool> isMeant) =>
-        from change in new[] { CollectionChanges.At(fault) }.OfType<CollectionChange>()
+        from change in ChangeAt(fault)
         from account in AccountsOf(fault)
         where isMeant(account)
         select new FixProposal(
-            $"Update '{account.Name.Text}'",
+            $"Update '{account.Name.TextWithCategory}'",
             "MemTrace.MT2008.Update",
             Edits(fault, change, new(fault, account))
         );
+
+    private static IEnumerable<CollectionChange> ChangeAt(Fault fault)
+    {
+        if (CollectionChanges.At(fault) is { } change)
+            yield return change;
+        else if (CounterFindings.CounterOf(fault.Diagnostic) is not null)
+            fault.Refuse(
+                $"the fix knows no insertion or removal that belongs to '{OneLine.Of(fault.Node)}'. Correct the update by hand."
+            );
+    }
 
     private static IEnumerable<Account> AccountsOf(Fault fault) =>
         fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account);
@@ -35,6 +48,17 @@ internal static class ChangeCount
         var sizes = pairing.SizesIn(change.Store);
         if (mayGuess)
             sizes = sizes.Union(GuessedSizes(fault, change, pairing.Account));
+        else if (hasNoUpdate && !sizes.Any())
+            sizes = OnlySize(fault, change, pairing.Account);
+
+        if (!sizes.Any() && AccountsOf(fault).Count(other => other.Name.Text == pairing.Account.Name.Text) == 1)
+            fault.Refuse(
+                $"no update shows the size of an element of '{change.Store.Name}'. Compute each amount from the element alone, or correct the update by hand."
+            );
+
+        var isSizeFixed = new SizeTerms(fault)
+            .Of(ElementSize.Value, change.ValueType)
+            .TrueForAll(term => !term.IsReplaceable && !PlainSizes.CanChange(term.Type));
         Func<ChangeWriter, bool>[] ways =
         [
             writer => writer.TryComplete(change),
@@ -45,9 +69,12 @@ internal static class ChangeCount
         ];
         return from size in sizes
             from way in ways
-            let writer = new ChangeWriter(fault, pairing, size, new(fault.Source)) { IsCountedAlready = true }
+            let writer = new ChangeWriter(fault, pairing, size, new(fault.Source), isSizeFixed)
+            {
+                IsCountedAlready = true,
+            }
             where way(writer)
-            select writer.Edit;
+            select writer.Finish();
     }
 
     private static IEnumerable<AccountUpdate> StrayUpdates(Fault fault, CollectionChange change, Account right) =>
@@ -66,14 +93,34 @@ internal static class ChangeCount
     }
 
     /// <summary>The amounts of other updates that read a variable of the element's type, and then the element's length.</summary>
-    private static IEnumerable<ElementSize> GuessedSizes(Fault fault, CollectionChange change, Account account)
+    private static IEnumerable<ElementSize> GuessedSizes(Fault fault, CollectionChange change, Account account) =>
+        fault
+            .UpdatesOf(account)
+            .SelectMany(update => SizesIn(fault, change, update.Amount, update.Minus))
+            .Concat(PlainSizes.Of(ElementSize.Value, change.ValueType) is { } length ? [new(length)] : []);
+
+    /// <summary>It is no guess if each call of the budget has the same category, and the same function of such an element as its amount.</summary>
+    private static IEnumerable<ElementSize> OnlySize(Fault fault, CollectionChange change, Account account)
     {
-        var used =
-            from update in fault.UpdatesOf(account)
-            from name in update.Amount.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>()
-            where SymbolEqualityComparer.Default.Equals(fault.TypeOf(name), change.ValueType)
-            select ElementSize.From(fault, change with { Value = name }, update.Amount, update.Minus);
-        return used.Append(PlainSizes.Of(ElementSize.Value, change.ValueType) is { } length ? new(length) : null)
-            .OfType<ElementSize>();
+        var sizes =
+            from call in AmountCall.AllIn(fault)
+            where call.Budget.Text == account.Name.Text
+            select call.Category?.In(call.Budget) == account.Name
+                ? SizesIn(fault, change, call.Amount).FirstOrDefault()
+                : null;
+        return sizes.Distinct().ToList() is [{ } only] ? [only] : [];
     }
+
+    private static IEnumerable<ElementSize> SizesIn(
+        Fault fault,
+        CollectionChange change,
+        ExpressionSyntax amount,
+        PrefixUnaryExpressionSyntax? minus = null
+    ) =>
+        amount
+            .DescendantNodesAndSelf()
+            .OfType<IdentifierNameSyntax>()
+            .Where(name => SymbolEqualityComparer.Default.Equals(fault.TypeOf(name), change.ValueType))
+            .Select(name => ElementSize.From(fault, change with { Value = name }, amount, minus))
+            .OfType<ElementSize>();
 }

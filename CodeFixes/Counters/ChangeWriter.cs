@@ -8,11 +8,11 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.CodeFixes.Counters;
 
 /// <summary>Writes the updates of one account for changes of one field, into one edit. A method returns false if it finds no safe way.</summary>
-internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize size, SourceEdit edit)
+internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize size, SourceEdit edit, bool isSizeFixed)
 {
     private readonly HashSet<(SyntaxNode Member, string Name)> _newNames = [];
 
-    public SourceEdit Edit => edit;
+    private readonly LateSubtraction _late = new(fault, edit, pairing.Account, size, isSizeFixed);
 
     /// <summary>Whether the account measures the field already. If not, the same run of fixes may give it other bytes to count.</summary>
     public bool IsCountedAlready { get; init; }
@@ -20,8 +20,12 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>The elements to insert in place of those that have views.</summary>
     public Dictionary<CollectionChange, string> Copies { get; init; } = [];
 
-    /// <summary>For the fields whose count is new. Any other goes on subtracting an element at its removal.</summary>
-    public LateSubtraction? Late { get; init; }
+    /// <summary>Completes the edit, after the last change.</summary>
+    public SourceEdit Finish()
+    {
+        _late.WriteFinallyBlocks();
+        return edit;
+    }
 
     /// <summary>Adds the updates that a change does not have.</summary>
     public bool TryComplete(CollectionChange change, AddTiming timing = AddTiming.OnSuccess) =>
@@ -41,16 +45,18 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             || pairing.MayCountSomethingElse(update)
         )
             return false;
-        var between = TextSpan.FromBounds(
-            Math.Min(old.Span.End, change.Node.Span.End),
-            Math.Max(old.SpanStart, change.Node.SpanStart)
-        );
         if (
-            Accounts.IsReadIn(fault, pairing.Account, between)
-            || !TryCount(change, change.Inserts, change.Removes && !(change.Inserts && IsSubtracted(change)), timing)
+            !CanMove(update, change)
+            || !TryCount(
+                change,
+                change.Inserts,
+                change.Removes && !(change.Inserts && IsSubtracted(change)),
+                timing,
+                update.Adds ? null : update.Node
+            )
         )
             return false;
-        DeadCode.Remove(Edit, fault.Source, Bodies.Member(old), [old], [], fault.CancellationToken);
+        DeadCode.Remove(edit, fault.Source, Bodies.Member(old), [old], [], fault.CancellationToken);
         return true;
     }
 
@@ -69,21 +75,35 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             || (change.Key is { } key && !Effects.IsPure(key))
         )
             return false;
-        update.ReplaceAmount(Edit, size.For(change.Key?.ToString(), element.ToString()));
+
+        var amount = size.For(change.Key?.ToString(), element.ToString());
+        if (Bodies.Around(element) == Bodies.Around(update.Node))
+            update.ReplaceAmount(edit, amount);
+        else if (SummandOf(update.Amount) is { } summand && size.Uses(ElementSize.Key) == 0)
+            edit.Replace(summand, amount);
+        else
+            return false;
         return true;
     }
 
     /// <summary>Adds updates, whatever the change has already.</summary>
-    public bool TryCount(CollectionChange change, bool adds, bool subtracts, AddTiming timing = AddTiming.OnSuccess)
+    public bool TryCount(
+        CollectionChange change,
+        bool adds,
+        bool subtracts,
+        AddTiming timing = AddTiming.OnSuccess,
+        SyntaxNode? replaced = null
+    )
     {
         edit.FollowsCollection = true;
         subtracts &= pairing.Account.CanSubtract;
         if (!adds && !subtracts)
             return true;
 
+        edit.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts);
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
-        if (subtracts && Late is not null && !pairing.Follows(change.Store))
-            account = Late.Defer(change, account, stem => NewName(stem, change));
+        if (subtracts)
+            account = _late.Defer(change, account, stem => NewName(stem, change), replaced);
         if (account is null)
             return true;
         var updates = new ChangeUpdates(fault, change, account, size, stem => NewName(stem, change));
@@ -100,13 +120,42 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         if (adds)
             updates.Add(timing);
         if (subtracts)
-            updates.Subtract(
-                mayReset: IsCountedAlready
-                    && pairing.CountsOnly(change.Store)
-                    && Accounts.IsOwnCounter(account, change.Store)
-            );
-        return updates.Code.TryWrite(Edit);
+            updates.Subtract(mayReset: change.Form == ChangeForm.Clear && CountsNothingBut(change.Store));
+        if (updates.Code.TryWrite(edit))
+            return true;
+
+        fault.Refuse(
+            $"'{OneLine.Of(change.Node)}' has no place for an update beside it. Make it a statement of its own."
+        );
+        return false;
     }
+
+    /// <summary>An update stays where code reads the account on the way, where it counts the bytes for an <c>await</c>, or where a <c>finally</c> block ensures it.</summary>
+    private bool CanMove(AccountUpdate update, CollectionChange change)
+    {
+        var order = CodeOrder.Around(fault, change.Node);
+        var barriers = Accounts
+            .ReadsOf(fault, pairing.Account)
+            .Concat(update.Adds && order.IsBefore(update.Node, change.Node) ? order.Waits : []);
+        return update.Node.FirstAncestorOrSelf<FinallyClauseSyntax>()?.Contains(change.Node) != false
+            && !barriers.Any(barrier => order.IsBetween(barrier, update.Node, change.Node));
+    }
+
+    /// <summary>The <c>item.Length</c> of <c>batch.Sum(item =&gt; item.Length)</c>, or null.</summary>
+    private ExpressionSyntax? SummandOf(ExpressionSyntax amount) =>
+        amount
+            is InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: LambdaExpressionSyntax selector }] }
+        && fault.SymbolOf(amount) is { Name: nameof(Enumerable.Sum), ContainingType.Name: nameof(Enumerable) }
+            ? selector.ExpressionBody
+            : null;
+
+    /// <summary>An element that is being sent has left the field, and is still counted.</summary>
+    private bool CountsNothingBut(ISymbol store) =>
+        IsCountedAlready
+        && pairing.CountsOnly(store)
+        && Accounts.IsOwnCounter(pairing.Account, store)
+        && pairing.Stores.All(pairing.CountsOnly)
+        && fault.ChangesOf(store).All(change => new RemovedElement(fault, change).LateUses is []);
 
     private bool IsSubtracted(CollectionChange change) =>
         pairing.UpdatesOf(change, adds: false).Any()

@@ -44,7 +44,9 @@ internal static class CopyScope
             let builder = (ILocalSymbol)fault.SymbolOf(name)!
             let uses = Expressions.UsesOf(fault, builder).ToList()
             where PlainSizes.Has(builder.Type) && PlainSizes.CanChange(builder.Type)
-            where builder.IsUsing || uses.Exists(use => use.SpanStart > fault.Acquisition.Span.End)
+            where
+                builder.IsUsing
+                || uses.Exists(use => CodeOrder.Around(fault, fault.Acquisition).IsBefore(fault.Acquisition, use))
             where !uses.Exists(use => AccountUpdate.IsInAddedAmount(fault, use))
             select builder.Type.Name == nameof(MemoryStream)
                 ? $"{name}.GetBuffer().Length"
@@ -55,7 +57,7 @@ internal static class CopyScope
     public static bool IsOutlived(Fault fault, List<StatementSyntax> scope)
     {
         var function = Bodies.Around(fault.Acquisition);
-        var end = (scope.LastOrDefault() ?? function).Span.End;
+        var order = CodeOrder.Around(fault, fault.Acquisition);
         var uses = function
             .DescendantNodes()
             .OfType<IdentifierNameSyntax>()
@@ -63,7 +65,7 @@ internal static class CopyScope
             .Prepend(fault.Acquisition)
             .ToList();
         return uses.Exists(use =>
-            use.SpanStart > end
+            RunsAfterScope(use)
             || (!LocalUses.IsTransient(fault, use) && (use.Ancestors().Any(MayHold) || IsInResult(use)))
         );
 
@@ -86,7 +88,17 @@ internal static class CopyScope
             };
 
         bool IsUsedLater(ILocalSymbol? holder) =>
-            holder is not null && Expressions.UsesOf(fault, holder).Any(use => use.SpanStart > end);
+            holder is not null && Expressions.UsesOf(fault, holder).Any(RunsAfterScope);
+
+        bool RunsAfterScope(SyntaxNode use) =>
+            use != fault.Acquisition
+            && IsOutside(use)
+            && use is ExpressionSyntax name
+            && !Expressions.IsWritten(name)
+            && fault.SymbolOf(name) is { Kind: SymbolKind.Local or SymbolKind.Parameter } variable
+            && scope.Exists(statement => order.Leads(statement, use, order.AssignmentsOf(variable).Where(IsOutside)));
+
+        bool IsOutside(SyntaxNode code) => !scope.Exists(statement => statement.Contains(code));
     }
 
     /// <summary>

@@ -31,9 +31,11 @@ internal sealed record ElementSize(string Text)
         if (change is not { Inserts: true, Removes: true })
             return false;
 
-        var replacement = change.Node.Span;
-        var isOfNew = IsSizeOf(change, read => read.Span.End > replacement.Start);
-        var isOfOld = IsSizeOf(change with { Value = null }, read => read.SpanStart < replacement.End);
+        var order = CodeOrder.Around(fault, change.Node);
+        var isOfNew = IsSizeOf(change, read => change.Node.Contains(read) || !order.IsBefore(read, change.Node));
+        var isOfOld = IsSizeOf(change with { Value = null }, read =>
+            read.Contains(change.Node) || !order.IsBefore(change.Node, read)
+        );
         return update.Adds ? isOfOld && !isOfNew : isOfNew && !isOfOld;
 
         bool IsSizeOf(CollectionChange half, Func<SyntaxNode, bool> givesElement) =>

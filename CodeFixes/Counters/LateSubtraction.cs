@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -17,9 +18,15 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
     private readonly List<(List<StatementSyntax> Scope, NewStatement Subtraction)> _finallyBlocks = [];
 
     /// <summary>Returns the account to subtract from at the removal itself. Null if nothing is to be written there.</summary>
-    public Account? Defer(CollectionChange removal, Account atRemoval, Func<string, string> newName)
+    /// <remarks>A subtraction that takes the place of <paramref name="replaced"/> stays behind each use that came before that one.</remarks>
+    public Account? Defer(
+        CollectionChange removal,
+        Account atRemoval,
+        Func<string, string> newName,
+        SyntaxNode? replaced
+    )
     {
-        var element = new RemovedElement(fault, removal);
+        var element = new RemovedElement(fault, removal, replaced);
         if (element.LateUses.Count == 0)
             return atRemoval;
         if (TryMeasureLater(removal, element))
@@ -28,7 +35,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
         if (TrySubtractSum(removal, element, sum))
             return atRemoval with { DeferredTo = sum };
         edit.Flaw =
-            $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or after an 'await', and the fix has no safe place to subtract it afterwards.";
+            $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or by later code, and the fix has no safe place to subtract it afterwards. Subtract it by hand, after its last use.";
         return null;
     }
 
@@ -108,11 +115,28 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
     private NewStatement? SubtractionAfter(IReadOnlyList<SyntaxNode> scope, string amount)
     {
         var locked = Accounts.LockedAt(fault, account, Bodies.Around(scope[0]));
-        var wouldRace = locked is CounterAccount { Interlocked: null, Lock: null };
+        var wouldRace =
+            locked is CounterAccount { Interlocked: null, Lock: null }
+            && MayEndLater(scope[0])
+            && !IsUpdatedAfterAwait();
         return wouldRace || scope.Any(code => Accounts.IsReadIn(fault, account, code.Span))
             ? null
             : locked.Subtract(amount);
     }
+
+    private bool MayEndLater(SyntaxNode code) =>
+        CodeOrder.Around(fault, code).Waits.Count > 0
+        || fault.Source.Model.GetEnclosingSymbol(code.SpanStart, fault.CancellationToken) is IMethodSymbol function
+            && function.ReturnType.IsTask();
+
+    /// <summary>A class that does so without a lock already relies on continuations that do not overlap.</summary>
+    private bool IsUpdatedAfterAwait() =>
+        (
+            from update in fault.UpdatesOf(account)
+            where Accounts.LockAround(update.Node) is null
+            let order = CodeOrder.Around(fault, update.Node)
+            select order.Waits.Exists(wait => order.IsBefore(wait, update.Node))
+        ).Contains(true);
 
     /// <summary>One edit cannot write a <c>try</c> block inside another.</summary>
     private bool TryAddFinally(List<StatementSyntax> scope, NewStatement subtraction)

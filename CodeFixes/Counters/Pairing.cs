@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -21,6 +22,7 @@ internal sealed class Pairing(Fault fault, Account account)
         where
             (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
         where !ElementSize.IsOfOtherElement(fault, change, update)
+        where !RunningTotal.IsOfOtherFields(fault, update.Amount, change.Store)
         orderby Distance(update, change), Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
         group change by (Update: update, change.Store.Name) into near
         select (near.Key.Update, near.First()),
@@ -105,11 +107,10 @@ internal sealed class Pairing(Fault fault, Account account)
             .ToList();
 
         // A call that may refuse its amount is no update.
-        var attempts = MemoryCalls
-            .InType(fault, (_, parameter) => parameter.Reports is { When: not null })
+        var attempts = AmountCall
+            .AllIn(fault)
             .Where(call =>
-                Bodies.Around(call) == function
-                && $"{call.ArgumentList.Arguments.FirstOrDefault()}" == update.AmountText
+                call.Method.MayRefuse && Bodies.Around(call.Node) == function && $"{call.Amount}" == update.AmountText
             );
         return same.FindAll(other => !other.Adds) is [{ Statement.Parent.Parent: FinallyClauseSyntax }]
             && same.Count(other => other.Adds) + attempts.Count() == 1;

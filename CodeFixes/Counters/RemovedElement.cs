@@ -16,10 +16,17 @@ internal sealed class RemovedElement
     private readonly Fault _fault;
     private readonly CollectionChange _removal;
     private readonly SyntaxNode _function;
+    private readonly CodeOrder _order;
+    private readonly List<ExpressionSyntax> _uses;
+    private readonly List<SyntaxNode> _otherCounts;
 
-    public RemovedElement(Fault fault, CollectionChange removal)
+    /// <param name="fault">The finding.</param>
+    /// <param name="removal">The removal.</param>
+    /// <param name="subtraction">The update until which the element is counted today, if a fix replaces one.</param>
+    public RemovedElement(Fault fault, CollectionChange removal, SyntaxNode? subtraction = null)
     {
         (_fault, _removal, _function) = (fault, removal, Bodies.Around(removal.Node));
+        _order = CodeOrder.Around(fault, removal.Node);
         var uses = removal.Removes ? Sources().ToList() : [];
         for (var i = 0; i < uses.Count; i++)
         {
@@ -27,17 +34,22 @@ internal sealed class RemovedElement
                 uses.AddRange(Expressions.UsesOf(fault, variable));
         }
 
-        uses.RemoveAll(use => use.SpanStart < removal.Node.SpanStart);
-        var otherCounts = uses.FindAll(StartsAnotherCount);
-        LateUses = uses.FindAll(use =>
-            (TaskWith(use) is not null || FollowsAwait(use)) && !otherCounts.Exists(count => IsOnEachPathTo(use, count))
+        _otherCounts = uses.FindAll(StartsAnotherCount).ConvertAll(StartOfCount);
+        _uses = uses.FindAll(use => use == removal.Node || (!IsOverwritten(use) && HasElementAt(use, use, stops: [])));
+        LateUses = _uses.FindAll(use =>
+            IsInUncountedTask(use)
+            || FollowsAwait(use)
+            || (subtraction is not null && PassesBytesBefore(use, subtraction))
         );
     }
 
     public HashSet<ISymbol> Variables { get; } = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The uses that keep the element alive in a task, or across an <c>await</c>.</summary>
+    /// <summary>The uses that keep the element alive in a task or across an <c>await</c>, or that its old subtraction waits for.</summary>
     public List<ExpressionSyntax> LateUses { get; }
+
+    /// <summary>The calls and assignments that get the element, or an object that has it, after the removal.</summary>
+    public IEnumerable<SyntaxNode> Recipients => _uses.SelectMany(RecipientsOf).Distinct();
 
     /// <summary>The tasks that have the element, and that neither an <c>await</c> nor a variable gets.</summary>
     public IEnumerable<ExpressionSyntax> UnawaitedTasks =>
@@ -46,6 +58,19 @@ internal sealed class RemovedElement
             .Select(TaskWith)
             .OfType<ExpressionSyntax>()
             .Distinct();
+
+    private bool PassesBytesBefore(ExpressionSyntax use, SyntaxNode later) =>
+        _order.IsBetween(use, _removal.Node, later) && RecipientsOf(use).Any(MayUseBytes);
+
+    private bool MayUseBytes(SyntaxNode recipient) =>
+        recipient is InvocationExpressionSyntax call
+        && !new Purity(_fault.Source, _fault.CancellationToken).IsPureCall(call)
+        && !_fault.Changes.Exists(change => change.Node == call);
+
+    private IEnumerable<SyntaxNode> RecipientsOf(ExpressionSyntax use) =>
+        ValuesWith(use)
+            .Where(value => value is ArgumentListSyntax || (value.Parent as AssignmentExpressionSyntax)?.Right == value)
+            .Select(value => value.Parent!);
 
     /// <summary>A removal that does not give its element may follow a read of it, as in <c>var batch = _items.ToArray(); _items.Clear();</c></summary>
     private IEnumerable<ExpressionSyntax> Sources() =>
@@ -59,7 +84,9 @@ internal sealed class RemovedElement
                 Expressions.UsesOf(_fault, variable),
             _ => Expressions
                 .UsesOf(_fault, _removal.Store)
-                .Where(read => _function.Contains(read) && read.SpanStart < _removal.Node.SpanStart),
+                .Where(read =>
+                    _function.Contains(read) && !_removal.Node.Contains(read) && _order.IsBefore(read, _removal.Node)
+                ),
         };
 
     /// <summary>The use and the code around it, up to a number or the result of an <c>await</c>.</summary>
@@ -113,26 +140,63 @@ internal sealed class RemovedElement
                 && (_fault.SymbolOf(value) as IMethodSymbol)?.HasTag("completed") != true
             );
 
-    private bool FollowsAwait(ExpressionSyntax use) =>
-        use.SpanStart > _removal.Node.Span.End
-        && _function
-            .DescendantTokens(TextSpan.FromBounds(_removal.Node.Span.End, use.SpanStart))
-            .Any(token =>
-                token.IsKind(SyntaxKind.AwaitKeyword) && (token.Parent as AwaitExpressionSyntax)?.Contains(use) != true
-            );
+    private static bool IsOverwritten(ExpressionSyntax use) =>
+        Expressions.IsWritten(use) && use.Parent is not ArgumentSyntax { RefKindKeyword.Text: "ref" or "in" };
 
-    /// <summary>Whether code lies between the removal and a use, and not in a branch of its own.</summary>
-    private bool IsOnEachPathTo(ExpressionSyntax use, ExpressionSyntax code) =>
-        code.SpanStart <= use.SpanStart
-        && !code.Ancestors()
-            .TakeWhile(outer => !outer.Contains(use) && !outer.Contains(_removal.Node))
-            .Any(outer =>
-                outer
-                    is StatementSyntax { Parent: IfStatementSyntax }
-                        or ElseClauseSyntax
-                        or SwitchSectionSyntax
-                        or CatchClauseSyntax
-            );
+    private bool IsInUncountedTask(ExpressionSyntax use) =>
+        TaskWith(use) is not null
+        && !StartsAnotherCount(use)
+        && (use == _removal.Node || HasElementAt(use, use, _otherCounts));
+
+    private bool FollowsAwait(ExpressionSyntax use) =>
+        VariableOf(use) is { } variable
+        && _order.Waits.Exists(wait =>
+            HasElementAt(wait, use, _otherCounts)
+            && (IsEnumeratedDuring(use, wait) || _order.Leads(wait, use, ResetsOf(variable)))
+        );
+
+    /// <summary>A loop reads its collection once, and holds it to its end.</summary>
+    private bool IsEnumeratedDuring(ExpressionSyntax use, SyntaxNode wait) =>
+        ValuesWith(use).Last().Parent is CommonForEachStatementSyntax loop && loop.Statement.Contains(wait);
+
+    /// <summary>
+    /// Whether the variable of a use may have the element at a place. An assignment that follows the removal may be the one that gives
+    /// it the element. Any other belongs to the next iteration.
+    /// </summary>
+    private bool HasElementAt(SyntaxNode place, ExpressionSyntax use, List<SyntaxNode> stops) =>
+        VariableOf(use) is { } variable
+        && _order.Leads(
+            _removal.Node,
+            place,
+            ResetsOf(variable).Where(reset => !_order.IsBefore(_removal.Node, reset)).Concat(stops)
+        );
+
+    /// <summary>The code after which a variable no longer has what it had.</summary>
+    private IEnumerable<SyntaxNode> ResetsOf(ISymbol variable) =>
+        Expressions
+            .UsesOf(_fault, variable)
+            .Select(use => use.Parent?.Parent)
+            .OfType<SyntaxNode>()
+            .Where(IsClear)
+            .Concat(_order.AssignmentsOf(variable));
+
+    private bool IsClear(SyntaxNode code) =>
+        code is InvocationExpressionSyntax call
+        && CopyScope.LocalCollectionOf(_fault, call) is not null
+        && _fault.SymbolOf(call)?.Name == nameof(List<>.Clear);
+
+    /// <summary>A null trace and an empty batch are no ways around a count.</summary>
+    private SyntaxNode StartOfCount(ExpressionSyntax use) =>
+        use.Ancestors()
+            .TakeWhile(outer =>
+                outer is not IfStatementSyntax && !outer.Contains(_removal.Node) && !_order.Waits.Exists(outer.Contains)
+            )
+            .Select(outer =>
+                (outer as ConditionalAccessExpressionSyntax)?.Expression
+                ?? (outer as CommonForEachStatementSyntax)?.Expression
+            )
+            .LastOrDefault(start => start is not null)
+        ?? use;
 
     /// <summary>Whether the element goes into a field, or gets a count here or in the method that it is passed to.</summary>
     private bool StartsAnotherCount(ExpressionSyntax use) =>

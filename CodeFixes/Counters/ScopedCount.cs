@@ -1,5 +1,7 @@
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
@@ -37,10 +39,13 @@ internal static class ScopedCount
         return NewTrace
             .Proposals(fault, member, trace => Edits(fault, trace))
             .Prepend(
-                new(
-                    $"Count {fault.CopyName} with a new field",
-                    Key,
-                    Edits(fault, counter.Account).Select(counter.Declare)
+                BudgetAccounts.OnlyWithoutBudget(
+                    fault,
+                    new(
+                        $"Count {fault.CopyName} with a new field",
+                        Key,
+                        Edits(fault, counter.Account).Select(counter.Declare)
+                    )
                 )
             );
     }
@@ -99,29 +104,44 @@ internal static class ScopedCount
             || fault.Changes.Exists(change => change.Node == fault.Acquisition);
         if (isKept || isSubtractedElsewhere || !updates.CanMove)
             return [];
-        return CopyPlaces
+        var edits = CopyPlaces
             .Of(fault)
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
             .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newAccount))
-            .OfType<SourceEdit>()
-            .Concat(GatheredCount.Edits(fault));
+            .OfType<SourceEdit>();
+        return edits.Select(WithProof).Concat(GatheredCount.Edits(fault));
+
+        SourceEdit WithProof(SourceEdit edit)
+        {
+            edit.WritesWholeCount = edit.MeasuresAllBytes = fault.KindOfHolder == HolderKind.Await && updates.All is [];
+            return edit;
+        }
     }
 
     private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newAccount)
     {
-        if (
-            CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount
-            || (newAccount ?? AccountFor(fault, place, updates)) is not { } account
-        )
+        if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount)
+            return Refused(
+                fault,
+                $"the fix cannot measure a '{place.Type.Name}' that a call holds. Add its bytes by hand, and subtract them in a 'finally' block."
+            );
+        if ((newAccount ?? AccountFor(fault, place, updates)) is not { } account)
             return null;
         var isTracked = fault is { Subject: not (SubjectKind.Borrow or SubjectKind.Payload), KindOfHolder: null };
         if (Views.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && Views.IsWhole(fault, value)))
-            return null;
+            return Refused(
+                fault,
+                "a slice keeps its whole buffer alive, so its length is not its size. Hold a copy of its bytes."
+            );
         var scope = CopyScope.From(fault, place);
         if (CopyScope.IsOutlived(fault, scope))
-            return updates.All.Count == 0 ? BatchCount.Edit(fault, place, account) : null;
+            return (updates.All.Count == 0 ? BatchCount.Edit(fault, place, account) : null)
+                ?? Refused(fault, "the copy may outlive its block. Count it by hand, until its last use.");
         if (scope.Exists(statement => Accounts.IsReadIn(fault, account, statement.Span)))
-            return null;
+            return Refused(
+                fault,
+                $"code uses '{account.Name.Text}' while the copy is held, and may wait for the count to fall. Count the copy by hand."
+            );
         if (updates.All is [var known, ..] && !place.MayBeNull)
             amount = updates.AmountOf(known);
         var builders = updates.All.Count == 0 ? CopyScope.SizesOfBuilders(fault).ToList() : [];
@@ -149,6 +169,14 @@ internal static class ScopedCount
                 account.Subtract(amount)
             )
             : GuardAlone(fault, place, scope.FirstOrDefault(), report, account.Subtract(amount));
+    }
+
+    /// <summary>Any other finding than that of a holder has further fixes, whose causes matter more.</summary>
+    private static SourceEdit? Refused(Fault fault, string cause)
+    {
+        if (fault.KindOfHolder is not null)
+            fault.Refuse(cause);
+        return null;
     }
 
     /// <summary>A copy with <c>[MemoryBytes]</c> members goes to a trace through <see cref="ReportWriter"/>.</summary>

@@ -90,6 +90,9 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
             variable is ILocalSymbol { IsUsing: true }
             || Expressions
                 .UsesOf(fault, variable)
-                .Any(use => use.SpanStart > change.Node.Span.End && !LocalUses.IsTransient(fault, use))
+                .Any(use =>
+                    CodeOrder.Around(fault, change.Node).IsBefore(change.Node, use)
+                    && !LocalUses.IsTransient(fault, use)
+                )
         );
 }

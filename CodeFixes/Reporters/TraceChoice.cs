@@ -29,9 +29,10 @@ internal sealed class TraceChoice(TraceName? chosen = null)
         var preferred = probe._found.Count == 0 ? null : TracePreference.Among(fault, probe._found);
         foreach (var trace in probe._found.OrderByDescending(trace => trace == preferred))
         {
-            var title = $"Count {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" in '{trace.Text}'")}{suffix}";
+            var title =
+                $"Count {fault.CopyName}{(trace.Text.Length == 0 ? "" : $" in '{trace.TextWithCategory}'")}{suffix}";
             var proposal = new FixProposal(title, key, edits(fault.With(new TraceChoice(trace))));
-            yield return trace == preferred ? proposal : proposal.ForTrace(trace.Text);
+            yield return trace == preferred ? proposal : proposal.ForTrace(trace.TextWithCategory);
         }
     }
 

@@ -9,6 +9,11 @@ internal sealed record TraceName(string Text, string Identity)
     public TraceName(string text)
         : this(text, text) { }
 
+    /// <summary>The other arguments of a budget's calls, or null.</summary>
+    public string? Category { get; init; }
+
+    public string TextWithCategory => Category is null ? Text : $"{Text} ({Category})";
+
     /// <summary>The name for the receiver of a call.</summary>
     public static TraceName OfReceiver(string receiver, string identity)
     {

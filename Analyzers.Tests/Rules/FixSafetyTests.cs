@@ -1,0 +1,184 @@
+namespace MemTrace.Analyzers.Tests.Rules;
+
+/// <summary>A fix keeps bytes counted until their last use, or it changes nothing and says why.</summary>
+public sealed class FixSafetyTests
+{
+    [Theory]
+    [InlineData(
+        """
+            var frame = _items.Dequeue();
+            for (int attempt = 0; attempt < 2; attempt++)
+            {
+                peer.Write(frame, 0, frame.Length);
+                await Task.Yield();
+            }
+            """
+    )]
+    [InlineData(
+        """
+            var batch = _items.ToArray();
+            _items.Clear();
+            foreach (var frame in batch)
+            {
+                peer.Write(frame, 0, frame.Length);
+                await Task.Yield();
+            }
+            """
+    )]
+    public async Task LoopThatWaitsAfterTheUse_KeepsTheElementCounted(string send) =>
+        await AssertCountedDuringWritesAsync(
+            await UncountedAsync($"public async Task Send(Stream peer)\n{{\n{send}\n}}")
+        );
+
+    [Theory]
+    [InlineData(
+        """
+            List<byte[]> batch = [];
+            while (_items.TryDequeue(out var frame))
+                batch.Add(frame);
+            try
+            {
+                foreach (var frame in batch)
+                    await peer.WriteAsync(frame, 0, frame.Length);
+            }
+            finally
+            {
+                trace.Subtract(batch.Sum(frame => 2 * frame.Length));
+            }
+            """
+    )]
+    [InlineData(
+        """
+            var frame = _items.Dequeue();
+            await peer.WriteAsync(frame, 0, frame.Length);
+            """
+    )]
+    [InlineData(
+        """
+            var frame = _items.Dequeue();
+            peer.Write(frame, 0, frame.Length);
+            if (isLast)
+                return;
+            trace.Subtract(frame.Length);
+            """
+    )]
+    public async Task CorrectedSubtraction_FollowsTheLastUse(string send) =>
+        await AssertCountedDuringWritesAsync(
+            await CountedAsync($"public async Task Send(Stream peer, bool isLast)\n{{\n{send}\n}}")
+        );
+
+    [Fact]
+    public async Task FixOfOneFinding_RepairsTheWholeCounter()
+    {
+        FixWorkspace workspace = await CountedAsync(
+            "public void Clear() => _items.Clear();\npublic void Skip() => _items.Dequeue();"
+        );
+
+        await workspace.ApplyAsync(Assert.Single(await workspace.ActionsAsync((await workspace.FindingsAsync())[0])));
+
+        Assert.Empty((await OwnCacheRun.OfAsync(workspace)).Miscounts);
+    }
+
+    [Fact]
+    public async Task CounterWithAFindingThatHasNoFix_StaysAsItIs()
+    {
+        FixWorkspace workspace = await CountedAsync(
+            """
+            public void Clear() => _items.Clear();
+
+            public void Skip()
+            {
+                var frame = _items.Dequeue();
+            #if ACCOUNTING
+                trace.Subtract(frame.Length);
+            #endif
+            }
+            """
+        );
+
+        Assert.Collection(
+            await FixRefusals.OfAsync(workspace, "MT2008"),
+            cause => Assert.StartsWith("the same counter has a finding without a safe fix", cause),
+            cause => Assert.StartsWith("an inactive '#if' branch uses 'trace'", cause)
+        );
+    }
+
+    [Theory]
+    [InlineData("\n#if SMALL\npublic void Shed() => _items.Clear();\n#endif", "an inactive '#if' branch uses '_items'")]
+    [InlineData("public void Share(Action<Queue<byte[]>> use) => use(_items);", "'use(_items)' may change")]
+    public async Task ChangeThatIsOutOfSight_IsTheCauseOfTheRefusal(string member, string cause) =>
+        Assert.StartsWith(cause, Assert.Single(await FixRefusals.OfAsync(await UncountedAsync(member), "MT1007")));
+
+    [Fact]
+    public async Task BufferThatAnElementGetsLater_IsTheCauseOfTheRefusal()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            """
+            public class C(Blobs cache, MemoryTrace trace)
+            {
+                private readonly Queue<Parcel> _items = [];
+
+                public void Add(string key) => _items.Enqueue(new Parcel(cache.Get(key).ToArray()));
+
+                public void Encode() => _items.Peek().Encoded = new byte[100];
+
+                private sealed record Parcel(byte[] Body)
+                {
+                    public byte[]? Encoded { get; set; }
+                }
+            }
+            """,
+            OwnCacheRun.Library,
+        ]);
+
+        Assert.Contains(
+            "another buffer after it was measured",
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+        );
+    }
+
+    private static async Task AssertCountedDuringWritesAsync(FixWorkspace workspace)
+    {
+        await workspace.FormatAllAsync();
+
+        TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
+        OwnCacheRun run = await OwnCacheRun.OfAsync(workspace);
+        Assert.Empty(run.Miscounts);
+        Assert.Equal(0, run.UncountedWrites);
+    }
+
+    private static Task<FixWorkspace> UncountedAsync(string members) =>
+        QueueWithAsync(
+            "public void Add(Blobs cache, string key) => _items.Enqueue(cache.Get(key).ToArray());\n" + members
+        );
+
+    private static Task<FixWorkspace> CountedAsync(string members) =>
+        QueueWithAsync(
+            $$"""
+            public void Add(byte[] frame)
+            {
+                trace.Add(frame.Length);
+                _items.Enqueue(frame);
+            }
+
+            public void Drop() => trace.Subtract(_items.Dequeue().Length);
+
+            {{members}}
+            """
+        );
+
+    private static Task<FixWorkspace> QueueWithAsync(string members) =>
+        FixWorkspace.CreateAsync([
+            $$"""
+            public class C(MemoryTrace trace)
+            {
+                private readonly Queue<byte[]> _items = [];
+
+                public long Held => _items.Sum(item => item.Length);
+
+                {{members.ReplaceLineEndings("\n    ")}}
+            }
+            """,
+            OwnCacheRun.Library,
+        ]);
+}
