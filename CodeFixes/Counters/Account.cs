@@ -20,7 +20,10 @@ internal abstract record Account(TraceName Name)
 
     public virtual bool CanSubtract => true;
 
-    public NewStatement Add(string amount) => Locked(Addition(amount));
+    /// <summary>The statement that must run before each addition, or null.</summary>
+    public string? Prelude { get; init; }
+
+    public NewStatement Add(string amount) => Locked(Addition(amount)) with { Prelude = Prelude };
 
     public NewStatement Subtract(string amount) =>
         DeferredTo is null ? Locked(Subtraction(amount)) : Line($"{DeferredTo} += {amount};");

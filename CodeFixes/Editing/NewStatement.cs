@@ -15,6 +15,9 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
 
     private bool NeedsBraces { get; init; }
 
+    /// <summary>A simple statement that runs just before this one, or null. Both together need a block.</summary>
+    public string? Prelude { get; init; }
+
     public static NewStatement Line(string text) => new(text, default, [], string.Empty);
 
     public static NewStatement Block(string head, params NewStatement[] body) => new(head, [.. body], [], string.Empty);
@@ -35,6 +38,8 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
     /// <summary>The lines of the statement, each with its indentation.</summary>
     public IEnumerable<string> Lines(string indent, SourceLayout layout)
     {
+        if (Prelude is not null)
+            yield return indent + Prelude;
         foreach (var comment in Comments)
             yield return indent + comment;
         if (Body.IsDefault)
@@ -62,8 +67,9 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
 
     /// <summary>The statement ends with a brace: a single line under a head stands without braces where the file writes it so.</summary>
     public bool IsBraced(SourceLayout layout) =>
-        !Body.IsDefault && !(layout.OmitsBraces && !NeedsBraces && Body is [{ Body.IsDefault: true, Comments.IsEmpty: true, Remark: "" }]);
+        !Body.IsDefault && !(layout.OmitsBraces && !NeedsBraces && Body is [{ Body.IsDefault: true, Comments.IsEmpty: true, Remark: "", Prelude: null }]);
 
     /// <summary>The statement on one line.</summary>
-    public string OnOneLine() => Body.IsDefault ? Head : Head + " { " + string.Join(" ", Body.Select(static statement => statement.OnOneLine())) + " }" + (Handler is null ? string.Empty : " " + Handler.OnOneLine());
+    public string OnOneLine() => Prelude is not null ? Prelude + " " + (this with { Prelude = null }).OnOneLine()
+        : Body.IsDefault ? Head : Head + " { " + string.Join(" ", Body.Select(static statement => statement.OnOneLine())) + " }" + (Handler is null ? string.Empty : " " + Handler.OnOneLine());
 }

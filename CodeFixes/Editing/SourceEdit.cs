@@ -45,6 +45,9 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>The class that the edit makes disposable, or null.</summary>
     public INamedTypeSymbol? NewDisposable { get; set; }
 
+    /// <summary>Whether the edit declares a counter that no gauge reads.</summary>
+    public bool HasUnreadCounter { get; set; }
+
     /// <summary>The calls whose effect the new code has in another way.</summary>
     public HashSet<SyntaxNode> Restated { get; } = [];
 
@@ -180,7 +183,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         var body = isTest ? [.. statements[0].Body] : statements;
         if (isOnLine)
             return Insert(test.Span.End, " " + head + " { " + string.Join(" ", body.Select(static statement => statement.OnOneLine())) + " }");
-        if (test.Statement is not BlockSyntax && body is [{ Body.IsDefault: true }])
+        if (test.Statement is not BlockSyntax && body is [{ Body.IsDefault: true, Prelude: null }])
             return Insert(Comments.End(test), _layout.EndOfLine + indent + head + _layout.EndOfLine + Lines(body, indent + _layout.Unit).TrimEnd('\r', '\n'));
         var start = test.Statement is BlockSyntax && _layout.OpensBehindHead && Comments.End(test) == test.Span.End ? " " : _layout.EndOfLine + indent;
         return Insert(Comments.End(test), start + head + _layout.Open(indent) + Lines(body, indent + _layout.Unit) + indent + "}");
@@ -197,7 +200,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         }
 
         // An `if` that stands alone would take the `else` of the one around it.
-        if (!IsInList(old) && (statements.Length > 1 || !statements[0].Body.IsDefault))
+        if (!IsInList(old) && (statements.Length > 1 || !statements[0].Body.IsDefault || statements[0].Prelude is not null))
             return Wrap(old, statements, [], keepsAnchor: false);
         var indent = _layout.IndentAt(old.SpanStart);
         var text = _layout.IsFirstOnLine(old.SpanStart)
