@@ -88,7 +88,7 @@ public sealed class SolutionFixTests : IDisposable
     [Theory]
     [InlineData("public int Broken() => missing;", "Queues has errors")]
     [InlineData("[MemTrace.CountsMemory] public long Hot, Cold;", "Several traces or counters")]
-    [InlineData("public Queue<byte[]> Items => _items;", "No fix applies")]
+    [InlineData("public Queue<byte[]> Items => _items;", "may change what '_items' holds")]
     [InlineData(ObsoleteCounterAttribute, "not safe, because it would cause CS0612")]
     public Task Warning_WithoutASafeFix_IsLeftWithTheReason(string member, string reason)
     {
