@@ -91,7 +91,7 @@ public sealed partial class MT3003Tests
     [InlineData("[{|MT3003:LendsMemory|}] public long M() => 0; [LendsMemory] public Record N() => default;")]
     [InlineData("public void M([{|MT3003:LendsMemory|}] Record a, [LendsMemory] out Record b) => b = a;")]
     [InlineData("[{|MT3003:CountsMemory|}] public string? M; [CountsMemory] public long N;")]
-    [InlineData("[{|MT3003:CountsMemory|}] public long M => 0; [CountsMemory] public long N { get; set; }")]
+    [InlineData("[{|MT3003:CountsMemory|}] public long M { get; } [CountsMemory] public long N { get; set; } [CountsMemory] public long O => 0;")]
     [InlineData("[{|MT3003:SharesMemory|}] public static Batch? M => null; [SharesMemory] public Batch? N => null;")]
     [InlineData("public void M([{|MT3003:TracksMemory|}] ref int a, [TracksMemory, OwnsMemory] ref Batch b) { }")]
     public Task Attribute_OnAnInvalidAndAValidTarget_ReportsTheFirst(string members) => VerifyMember(members);

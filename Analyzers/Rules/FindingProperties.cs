@@ -54,6 +54,9 @@ internal static class FindingProperties
     /// <summary>Present if a counter is undecided because it measures no collection and gets no copy.</summary>
     public const string IdleCounter = "idleCounter";
 
+    /// <summary>Present if a watch of the holder would miss some of its bytes.</summary>
+    public const string HiddenFromWatch = "hiddenFromWatch";
+
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }

@@ -19,10 +19,10 @@ public sealed class ExcuseTests
     public void EachExcuse_HasACorrectAndAFaultyProgram(bool isCorrect)
     {
         var graph = HolderRun.GraphOf(HolderRun.Project("App", ""));
-        var excuses = new ExcuseList(new([], graph, new(graph, []), new(graph, [], []), new())).All;
+        var excuses = new ExcuseList(new([], graph, new(graph, []), new(graph, [], []), new()));
 
         Assert.Equal(
-            excuses.Select(excuse => excuse.Verdict.Excuse).Order(),
+            excuses.All.Concat(excuses.OfSampledFields).Select(excuse => excuse.Verdict.Excuse).Order(),
             ExcuseProgram
                 .All.Values.Where(program => program.IsCorrect == isCorrect)
                 .Select(program => program.Excuse)

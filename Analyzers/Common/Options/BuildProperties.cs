@@ -11,6 +11,8 @@ internal static class BuildProperties
     public const string BufferCollections = "build_property.MemTraceBufferCollections";
     private const string TestProject = "build_property.IsTestProject";
     private const string Fixes = "build_property.MemTraceFixes";
+    private const string PublishAot = "build_property.PublishAot";
+    private const string AotCompatible = "build_property.IsAotCompatible";
 
     public static bool ChecksPools(AnalyzerOptions options) => IsOn(options, Pools);
 
@@ -23,6 +25,9 @@ internal static class BuildProperties
     public static bool ChecksLibraryCaches(AnalyzerOptions options) => IsOn(options, LibraryCaches);
 
     public static bool ChecksBufferCollections(AnalyzerOptions options) => IsOn(options, BufferCollections);
+
+    public static bool IsForNativeAot(AnalyzerOptions options) =>
+        IsOn(options, PublishAot) || IsOn(options, AotCompatible);
 
     /// <summary>Null if the project does not say.</summary>
     public static bool? IsTestProject(AnalyzerOptions options) => Flag(options, TestProject);

@@ -3,7 +3,6 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 
@@ -21,15 +20,12 @@ internal sealed class BufferCollections
     private readonly Tiers _tiers;
     private readonly Removals _removals;
     private readonly CollectionCounts _counts;
+    private readonly FieldWatches _watches;
 
     private BufferCollections(FlowGraph graph, List<AccessSlot> places)
     {
-        var sources = Sources.In(graph);
-        var entries = sources
-            .Where(source => source.Lends)
-            .SelectMany(source => source.PayloadIn(graph.Shapes))
-            .Select(payload => payload.Entry);
-        _caches = new(graph, sources, [.. entries.OfType<ValueShape>()]);
+        _caches = CacheStorage.DeclaredIn(graph);
+        _watches = new(graph);
         (_graph, _removals) = (graph, new(graph, stores: []));
         _tiers = new(graph, _caches);
         _counts = new(graph, places, _removals);
@@ -65,6 +61,8 @@ internal sealed class BufferCollections
             || _caches.WithEntriesOf(place).Any(storage => Links(storage, place))
         )
             return new(HolderState.Cache, "it is a part of the cache");
+        if (_watches.Of(place) is { Doubt: null, Call: var watch } && !WalkStops.MayHide(place.Type!))
+            return new(HolderState.Counted, "it is watched", watch.Syntax) { Counter = watch.Method };
         return _counts.Of(place) is { } count
             ? new(HolderState.Counted, "the size of its content is counted", count.Syntax) { Counter = count.Counter }
             : new(HolderState.Uncounted, "nothing counts its bytes");

@@ -27,7 +27,18 @@ internal sealed class CollectionCounts
     }
 
     public Count? Of(AccessSlot place) =>
-        SubtractionOf(place) ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place));
+        SubtractionOf(place)
+        ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place))
+        ?? TotalOf(place);
+
+    private Count? TotalOf(AccessSlot place) =>
+        (
+            _ofContent.TotalsOf(place).Any()
+                ? new PayloadTypes(_graph.Shapes).In(_graph.Shapes.Of(place.Type!), new())
+                : []
+        )
+            .SelectMany(payload => FieldTotals.Follow(_graph, place, payload).TotalsOf(place))
+            .FirstOrDefault(FieldTotals.IsComplete);
 
     private Count? SubtractionOf(AccessSlot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
 

@@ -133,6 +133,9 @@ internal enum SinkKind
     /// <summary>The value is released, or subtracted from a counter.</summary>
     Subtract,
 
+    /// <summary>The value is a total that is computed on demand, by a gauge or by a counter without a setter.</summary>
+    Total,
+
     /// <summary>The value is disposed. That ends a reservation.</summary>
     Dispose,
 

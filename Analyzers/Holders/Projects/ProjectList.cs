@@ -33,6 +33,8 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
     public bool? IsDeclaredTest => Flag("test");
 
+    public bool IsForNativeAot => Flag("aot") ?? false;
+
     /// <summary>Searches the text without parsing it. Even an alias of an attribute has to spell its name once.</summary>
     public bool MayHaveSources(CancellationToken cancellationToken) =>
         ChecksLibraryCaches
@@ -62,6 +64,7 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             FollowsReferences = FollowsReferences,
             ChecksLibraryCaches = ChecksLibraryCaches,
             IsDeclaredTest = IsDeclaredTest,
+            IsForNativeAot = IsForNativeAot,
             PendingGenerators = [.. Generators()],
         };
     }

@@ -8,9 +8,11 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// <param name="Contracts">The contracts that its code sees, or null if there are none.</param>
 /// <param name="IsTest">It is a test project.</param>
 /// <param name="ChecksLibraryCaches">What its code gets from a cache library is a source.</param>
+/// <param name="IsForNativeAot">It has <c>PublishAot</c> or <c>IsAotCompatible</c>.</param>
 internal sealed record SourceProject(
     Compilation Compilation,
     MemoryContracts? Contracts,
     bool IsTest,
-    bool ChecksLibraryCaches = false
+    bool ChecksLibraryCaches = false,
+    bool IsForNativeAot = false
 );

@@ -33,6 +33,8 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>Its own build has <c>MemTraceLibraryCaches</c>.</summary>
     public bool ChecksLibraryCaches { get; init; }
 
+    public bool IsForNativeAot { get; init; }
+
     /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
     public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
 
@@ -77,7 +79,8 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     }
 
     /// <summary>The project as the holder analysis reads it without the others.</summary>
-    public SourceProject Alone(MemoryContracts? contracts) => new(compilation, contracts, IsTest, ChecksLibraryCaches);
+    public SourceProject Alone(MemoryContracts? contracts) =>
+        new(compilation, contracts, IsTest, ChecksLibraryCaches, IsForNativeAot);
 
     public bool MayHaveSources(CancellationToken cancellationToken) =>
         ChecksLibraryCaches || MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
@@ -90,6 +93,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             FollowsReferences = !isAnalyzed,
             ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
             IsDeclaredTest = BuildProperties.IsTestProject(options),
+            IsForNativeAot = BuildProperties.IsForNativeAot(options),
         };
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
@@ -101,6 +105,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             FollowsReferences = list?.FollowsReferences ?? false,
             ChecksLibraryCaches = list?.ChecksLibraryCaches ?? false,
             IsDeclaredTest = list?.IsDeclaredTest,
+            IsForNativeAot = list?.IsForNativeAot ?? false,
         };
 
     private static IEnumerable<NamedReference> ReferencesOf(Compilation compilation) =>

@@ -44,6 +44,7 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
             project.Compilation.SyntaxTrees.Count(),
             project.Contracts?.ChecksPools,
             project.IsTest,
+            project.IsForNativeAot,
             project.ChecksLibraryCaches
         );
 

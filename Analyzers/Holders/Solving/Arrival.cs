@@ -36,6 +36,9 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
 
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
+    /// <summary>The stored payload, without the way by which it came.</summary>
+    public PayloadFact Content => Stored with { IsCopy = false, Acquisition = null, Buffer = null, MaxLength = null };
+
     /// <summary>What a read of the field gives.</summary>
     public PayloadFact Stored =>
         Step.Payload with

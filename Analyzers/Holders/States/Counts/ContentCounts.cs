@@ -35,7 +35,7 @@ internal sealed class ContentCounts(
         MeasuresOf(chain.Arrival.Field)
             .Find(count =>
                 count.Syntax.IsKind(SyntaxKind.SimpleAssignmentExpression)
-                && !IsOfOneElement(count)
+                && !count.IsOfOneElement
                 && Fits(count, chain)
             );
 
@@ -88,7 +88,7 @@ internal sealed class ContentCounts(
     private static bool IsForOtherStore(Count count, Chain chain)
     {
         if (
-            !IsOfOneElement(count)
+            !count.IsOfOneElement
             || chain.Functions.Contains(count.Function)
             || !count.Function.FieldAccesses.TryGetValue(chain.Arrival.Field!, out var reads)
         )
@@ -106,6 +106,4 @@ internal sealed class ContentCounts(
                 test.Syntax == count.Syntax ? CountScopes.SuccessOf(count) : null
             )
             .AlwaysFollows(count.Syntax);
-
-    private static bool IsOfOneElement(Count count) => count.Terms.All(term => term.Collection is not null);
 }

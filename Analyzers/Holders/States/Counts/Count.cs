@@ -26,6 +26,8 @@ internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Fun
     public bool IsDelayed { get; init; }
 
     public bool IsEnd => Kind is CountKind.Subtraction or CountKind.Release;
+
+    public bool IsOfOneElement => Terms.All(term => term.Collection is not null);
 }
 
 /// <summary>One way in which some bytes, or a number about them, reach a count.</summary>

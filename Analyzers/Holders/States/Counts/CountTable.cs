@@ -67,6 +67,13 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     public List<Count> OfContent(AccessSlot holder) =>
         _ofContent.GetOrCompute(holder, _ => [.. _reads[holder].SelectMany(Of)]);
 
+    /// <summary>The totals that are computed on demand from a holder's content. They count no single store, so no other list has them.</summary>
+    public IEnumerable<Count> TotalsOf(AccessSlot holder) =>
+        _reads[holder]
+            .SelectMany(solver.Counts.ListAt)
+            .Where(step => IsTotal(step) && step.Fact is SizeFact { IsNegated: false })
+            .Select(AtCounter);
+
     /// <summary>An addition in a function or in its helpers whose amount comes from no known bytes. It may be any size.</summary>
     public SyntaxNode? UnexplainedAddition(FlowFunction function) => _unexplained.GetOrCompute(function, _ =>
         {
@@ -159,7 +166,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 
         // A recursive call adds nothing to what its function does.
         _counts[bytes] = [];
-        var direct = solver.Counts.ListAt(bytes).Select(AtCounter);
+        var direct = solver.Counts.ListAt(bytes).Where(step => !IsTotal(step)).Select(AtCounter);
         var inCallees = solver.Calls.ListAt(bytes).SelectMany(use => AtCall(use.Call, use.Callee, use.Argument));
         var distinct = direct
             .Concat(inCallees)
@@ -232,8 +239,10 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private static bool MayRunOn(ValueShape? result) =>
         result?.Kind is ShapeKind.Container or ShapeKind.Delegate || result?.IsLazy == true;
 
+    private static bool IsTotal(Step step) => step.Node.Sink!.Kind == SinkKind.Total;
+
     private static CountKind KindOf(Step step) =>
-        (step.Node.Sink!.Kind == SinkKind.Add) != (step.Fact is SizeFact { IsNegated: true }) ? CountKind.Lasting
+        (step.Node.Sink!.Kind != SinkKind.Subtract) != (step.Fact is SizeFact { IsNegated: true }) ? CountKind.Lasting
         : step.Fact is SizeFact ? CountKind.Subtraction
         : CountKind.Release;
 }
