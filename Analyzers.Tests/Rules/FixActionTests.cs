@@ -20,6 +20,7 @@ public sealed class FixActionTests
         "MT1010",
         "Count the bytes in '_queue' with a new field",
         "Count the bytes in a new 'MemoryTrace' parameter of the constructor, and add a 'Dispose' that the owner of each 'QueuesPages' must call",
+        "Watch this field",
         "Accept this holder"
     )]
     [InlineData(

@@ -1,6 +1,7 @@
+using MemTrace.CodeFixes.Holding;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
-using MemTrace.CodeFixes.Holding;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -46,12 +47,12 @@ internal static class FixTest
         Assert.Equal(expected[0], await workspace.TextAsync());
     }
 
-    /// <summary>Nothing is offered for the rule's finding but to accept its holder, or nothing with that key.</summary>
+    /// <summary>Nothing is offered for the rule's finding but to watch or accept its holder, or nothing with that key.</summary>
     public static async Task VerifyNoneAsync(string rule, string source, string? key = null)
     {
         var workspace = await FixWorkspace.CreateAsync([source]);
         var finding = Assert.Single(await workspace.FindingsAsync(), finding => finding.Id == rule);
-        Assert.DoesNotContain(await workspace.ActionsAsync(finding), action => key is null ? action.EquivalenceKey != Acceptance.Key : action.EquivalenceKey == key);
+        Assert.DoesNotContain(await workspace.ActionsAsync(finding), action => key is null ? action.EquivalenceKey is not (Acceptance.Key or HolderWatch.Key) : action.EquivalenceKey == key);
     }
 
     /// <summary>The finding is gone, and neither the compiler nor another rule found anything new.</summary>

@@ -59,8 +59,11 @@ internal sealed class OwnCacheRun
     /// <summary>How many writes had bytes that were not counted in addition to <c>Held</c>.</summary>
     public int UncountedWrites { get; private set; }
 
+    /// <summary>The trace without its gauges, which a timer reads.</summary>
+    private long Charged => WithoutGauges(_trace.Snapshot());
+
     public long Counted =>
-        _trace.TotalBytes
+        Charged
         + _subject
             .GetType()
             .GetFields(Declared | BindingFlags.NonPublic)
@@ -89,7 +92,7 @@ internal sealed class OwnCacheRun
 
     /// <summary>The sum of the public properties that a fix has declared for its counters, and the trace.</summary>
     public long Visible =>
-        _trace.TotalBytes
+        Charged
         + _subject
             .GetType()
             .GetProperties()
@@ -107,8 +110,11 @@ internal sealed class OwnCacheRun
                 (_subject as IDisposable)?.Dispose();
         }
 
-        return _trace.TotalBytes;
+        return Charged;
     }
+
+    private static long WithoutGauges(MemoryTraceSnapshot node) =>
+        node.OwnBytes - node.MeasuredBytes + node.Children.Sum(WithoutGauges);
 
     private async Task CallAsync(MethodInfo method)
     {

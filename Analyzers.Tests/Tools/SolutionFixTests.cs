@@ -8,7 +8,7 @@ using static MemTrace.Analyzers.Tests.Support.TestSolution;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
-public sealed class SolutionFixTests : IDisposable
+public sealed partial class SolutionFixTests : IDisposable
 {
     private readonly TestSolution _solution = new();
 
@@ -89,7 +89,7 @@ public sealed class SolutionFixTests : IDisposable
     [InlineData("public int Broken() => missing;", "Queues has errors")]
     [InlineData("[MemTrace.CountsMemory] public long Hot, Cold;", "Several traces or counters")]
     [InlineData("public Queue<byte[]> Items => _items;", "may change what '_items' holds")]
-    [InlineData(ObsoleteCounterAttribute, "not safe, because it would cause CS0612")]
+    [InlineData(ObsoleteCounterAttribute, "refused, because it would cause CS0612")]
     public Task Warning_WithoutASafeFix_IsLeftWithTheReason(string member, string reason)
     {
         _solution.AddThreeProjects(OutboxWith(member));
@@ -220,7 +220,12 @@ public sealed class SolutionFixTests : IDisposable
         Assert.Contains("Changed 0 files.\n1 warning before, 1 left.", report);
     }
 
-    private Task<FixResult> FixAsync(string? notSelected = null, bool collections = false)
+    private Task<FixResult> FixAsync(
+        string? notSelected = null,
+        bool collections = false,
+        bool watches = false,
+        bool includesBaseline = false
+    )
     {
         var projects = _solution
             .Solution.Projects.Where(target => target.AssemblyName != notSelected)
@@ -229,9 +234,10 @@ public sealed class SolutionFixTests : IDisposable
                 (path, targets) => new SolutionProject(path) { Targets = [.. targets] }
             );
         var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: collections);
-        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null)).RunAsync(
-            _solution.Folder,
-            [.. projects]
-        );
+        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null))
+        {
+            Watches = watches,
+            IncludesBaseline = includesBaseline,
+        }.RunAsync(_solution.Folder, [.. projects]);
     }
 }

@@ -2,17 +2,19 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
-/// <summary>A <c>[CountsMemory]</c> field that a fix declares, with a public property that reads it.</summary>
+/// <summary>A <c>[CountsMemory]</c> field that a fix declares, with a public property and a gauge that read it.</summary>
 internal sealed class NewCounter
 {
     private readonly Fault _fault;
     private readonly ISymbol _holder;
     private readonly string _property;
+    private readonly CounterGauge? _gauge;
 
     private NewCounter(Fault fault, ISymbol holder, string stem, bool isAtomic)
     {
@@ -27,9 +29,11 @@ internal sealed class NewCounter
                 : $"_{char.ToLowerInvariant(name[0])}{name.Substring(1)}";
         field = NewMembers.FreeName(fault, field);
         _property = NewMembers.FreeName(fault, char.ToUpperInvariant(name[0]) + name.Substring(1));
+        _gauge = CounterGauge.For(fault, holder, _property);
         Account = new(Accounts.NameOfCounter(field), field, isAtomic ? Accounts.NameOfInterlocked(fault) : null)
         {
             IsNew = true,
+            Prelude = _gauge?.Prelude,
         };
     }
 
@@ -70,6 +74,12 @@ internal sealed class NewCounter
                 declaration
             );
 
+        if (!_fault.Source.Model.Compilation.Assembly.HasMemoryAttributes())
+            edit.Flaw ??=
+                $"a new counter needs [CountsMemory]. Add the package MemTrace.Analyzers to {_fault.Source.Document.Project.AssemblyName}.";
+        edit.HasUnreadCounter = _gauge is null;
+        _gauge?.Declare(edit);
+
         // A metric reads the property from any thread, and takes no lock.
         return edit.AddAfterFields(
             _fault,
@@ -79,6 +89,5 @@ internal sealed class NewCounter
     }
 
     /// <summary>A new field would take part in the equality of a record or a struct.</summary>
-    private static bool CanDeclare(Fault fault) =>
-        fault.Type is ClassDeclarationSyntax && fault.Source.Model.Compilation.Assembly.HasMemoryAttributes();
+    private static bool CanDeclare(Fault fault) => fault.Type is ClassDeclarationSyntax;
 }

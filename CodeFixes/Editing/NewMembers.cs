@@ -20,9 +20,12 @@ internal static class NewMembers
     }
 
     /// <summary>Adds a member after the fields and constructors that open the type.</summary>
-    public static SourceEdit AddAfterFields(this SourceEdit edit, Fault fault, params string[] lines)
+    public static SourceEdit AddAfterFields(this SourceEdit edit, Fault fault, params string[] lines) =>
+        edit.AddAfterFields((TypeDeclarationSyntax)fault.Type, lines);
+
+    public static SourceEdit AddAfterFields(this SourceEdit edit, TypeDeclarationSyntax type, params string[] lines)
     {
-        var members = ((TypeDeclarationSyntax)fault.Type).Members;
+        var members = type.Members;
         if (
             members
                 .TakeWhile(member => member is FieldDeclarationSyntax or ConstructorDeclarationSyntax)

@@ -1,5 +1,6 @@
 using System.Composition;
 using MemTrace.CodeFixes.Holding;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 
@@ -9,5 +10,6 @@ namespace MemTrace.CodeFixes.Reporting;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1010CountHolderFix)), Shared]
 public sealed class MT1010CountHolderFix() : MemTraceFix("MT1010")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault) => HolderCount.Proposals(fault);
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
+        HolderCount.Proposals(fault).Concat(HolderWatch.Proposals(fault));
 }

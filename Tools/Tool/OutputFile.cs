@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Diagnostics;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool;
@@ -30,7 +32,7 @@ internal static class OutputFile
 
     /// <summary>
     /// Writes a draft beside each file, and renames the drafts when all are complete. So even a process that is killed leaves no
-    /// half-written file. A file keeps its permissions, and a symbolic link its target.
+    /// half-written file. A file keeps its permissions, and a symbolic link its target. Root keeps its owner too.
     /// </summary>
     public static void ReplaceAll(IReadOnlyList<(string Path, byte[] Content)> files) =>
         Cleanup.DelaySignals(() =>
@@ -53,11 +55,28 @@ internal static class OutputFile
 
     private static void WriteDraft(string path, string target, byte[] content)
     {
-        using var draft = File.Open(path, FileMode.CreateNew);
+        var isRoot = !OperatingSystem.IsWindows() && Environment.IsPrivilegedProcess;
+        if (isRoot)
+            CopyWithOwner(target, path);
+        using var draft = File.Open(path, isRoot ? FileMode.Truncate : FileMode.CreateNew);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(draft.SafeFileHandle, File.GetUnixFileMode(target));
         draft.Write(content);
         draft.Flush(flushToDisk: true);
+    }
+
+    /// <summary>A new file belongs to its creator, and .NET cannot read or set an owner.</summary>
+    private static void CopyWithOwner(string source, string destination)
+    {
+        using var copy = Process.Start(
+            new ProcessStartInfo("cp", ["-p", "--", source, destination]) { RedirectStandardError = true }
+        )!;
+        var error = copy.StandardError.ReadToEnd();
+        copy.WaitForExit();
+
+        // Some file systems have no owners. The copy is then made, and reported as a failure.
+        if (!File.Exists(destination))
+            throw new IOException(error.Trim());
     }
 
     private static void Change(string path, Action change)
@@ -66,7 +85,8 @@ internal static class OutputFile
         {
             change();
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception failure)
+            when (failure is IOException or UnauthorizedAccessException or ArgumentException or Win32Exception)
         {
             throw new BadInputException($"Cannot write '{path}'. {InputFile.CauseOf(failure, path)}");
         }

@@ -80,7 +80,7 @@ public sealed class EditorTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Count the bytes in '_items' with a new field", "CountsMemory")]
+    [InlineData("Count the bytes in '_items' with a new field, which nothing reads yet", "CountsMemory")]
     [InlineData(Accept, "SuppressMessage")]
     public async Task Action_AtTheCall_EditsTheHolder(string title, string attribute)
     {

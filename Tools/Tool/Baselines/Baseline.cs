@@ -38,6 +38,14 @@ internal static class Baseline
         };
     }
 
+    /// <summary>The positions of the entries that <see cref="Write"/> would keep in a file.</summary>
+    public static IEnumerable<int> NeededEntries(CheckedBaseline file)
+    {
+        var old = file.Read();
+        var kept = Update(old, file).Select(KeyOf).ToHashSet();
+        return Enumerable.Range(0, old.Count).Where(index => kept.Contains(KeyOf(old[index])));
+    }
+
     private static IEnumerable<Finding> WithoutEntry(List<ProjectResult> projects, List<BaselineEntry> old) =>
         from finding in projects.SelectMany(project => project.Findings).Where(NeedsEntry)
         let named = TargetOf(finding, old)

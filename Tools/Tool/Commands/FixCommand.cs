@@ -17,12 +17,25 @@ internal sealed class FixCommand : Command
         Description = "Print a unified diff, and change no file.",
         Arity = ArgumentArity.Zero,
     };
+    private readonly Option<bool> _watch = new("--watch")
+    {
+        Description = "Watch each field that has no exact fix, and the storage of its cache.",
+        Arity = ArgumentArity.Zero,
+    };
+    private readonly Option<bool> _includeBaseline = new("--include-baseline")
+    {
+        Description = "Also fix what the baseline accepts, and drop those entries.",
+        Arity = ArgumentArity.Zero,
+    };
 
     public FixCommand(Terminal terminal)
         : base("fix", "Applies the safe fix of each warning that 'check' shows, and lists those that are left.")
     {
         _terminal = terminal;
-        Array.ForEach<Option>([_dryRun, .. _settings.All, _settings.BufferCollections, _sourceRoot], Add);
+        Array.ForEach<Option>(
+            [_dryRun, _watch, _includeBaseline, .. _settings.All, _settings.BufferCollections, _sourceRoot],
+            Add
+        );
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
@@ -35,7 +48,11 @@ internal sealed class FixCommand : Command
             _sourceRoot.Read(parsed)
         );
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
-        var result = await new SolutionFix(settings, _terminal).RunAsync(solution.File.Folder, solution.Projects);
+        var result = await new SolutionFix(settings, _terminal)
+        {
+            Watches = parsed.GetValue(_watch),
+            IncludesBaseline = parsed.GetValue(_includeBaseline),
+        }.RunAsync(solution.File.Folder, solution.Projects);
         _terminal.HideProgress();
 
         var folder = sourceRoot ?? solution.File.Folder;

@@ -6,8 +6,32 @@ namespace MemTrace.Tool.Fixing;
 /// <summary>A fix checks only its own file, for one framework. This compiles every project that an edit can affect.</summary>
 internal static class CompilerErrors
 {
+    /// <summary>Makes the edits that cause no error. Compiling is slow and seldom fails, so the jobs are halved only after a failure.</summary>
+    public static async Task<Solution> ApplyWithoutNewAsync<TJob>(
+        Solution solution,
+        TJob[] jobs,
+        Func<Solution, TJob, Task<Solution>> apply,
+        Action<TJob, string> refuse
+    )
+    {
+        var edited = solution;
+        foreach (var job in jobs)
+            edited = await apply(edited, job);
+        if (await FirstNewAsync(solution, edited) is not { } error)
+            return edited;
+        if (jobs is [var cause])
+        {
+            refuse(cause, error);
+            return solution;
+        }
+
+        var half = jobs.Length / 2;
+        edited = await ApplyWithoutNewAsync(solution, jobs[..half], apply, refuse);
+        return await ApplyWithoutNewAsync(edited, jobs[half..], apply, refuse);
+    }
+
     /// <summary>Such as <c>CS0103 in App(net48): …</c>. Null if the edits cause no error.</summary>
-    public static async Task<string?> FirstNewAsync(Solution before, Solution after)
+    private static async Task<string?> FirstNewAsync(Solution before, Solution after)
     {
         var graph = after.GetProjectDependencyGraph();
         var edited = after.GetChanges(before).GetProjectChanges().Select(change => change.ProjectId).ToList();

@@ -24,7 +24,13 @@ internal static class FixReport
             output.WriteLine(
                 $"'{type}' gets a 'Dispose'. Make sure that its owner calls it, or its bytes stay counted."
             );
+        foreach (var counter in result.UnreadCounters)
+            output.WriteLine(
+                $"Nothing reads '{counter}' yet. Pass its property to a metric, or to MemoryTrace.Gauge of the package MemTrace."
+            );
         output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
+        foreach (var note in result.Notes)
+            output.WriteLine(Words.Printable(note));
         report.PrintNotes(result.Check);
     }
 }

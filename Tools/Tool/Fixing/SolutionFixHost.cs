@@ -24,17 +24,24 @@ internal sealed class SolutionFixHost(
         if (_latest.Solution == solution)
             return _latest.Holders;
 
-        var targets = await projects
-            .ToAsyncEnumerable()
-            .SelectMany(project =>
-                project.In(solution).CompileAsync(settings).Where(one => !ProjectSettings.IsExempt(one.Options)).Take(1)
-            )
-            .ToListAsync(cancellationToken);
+        var targets = await TargetsAsync(solution, cancellationToken);
         var isOneProject = targets is [var only] && !only.Compilation.References.OfType<CompilationReference>().Any();
         _latest = (solution, isOneProject ? null : SolutionHolders.Analyze(targets));
         return _latest.Holders;
     }
 
+    /// <summary>The same, also for a lone project.</summary>
+    public async Task<HolderFindings> AllHoldersAsync(Solution solution) =>
+        await HoldersAsync(solution, default) ?? SolutionHolders.Analyze(await TargetsAsync(solution, default));
+
     public override void OnRejected(Diagnostic finding, string reason) =>
-        refusals.Add(finding, $"The fix is not safe, because {reason}");
+        refusals.Add(finding, $"The fix is refused, because {reason}");
+
+    private ValueTask<List<LoadedProject>> TargetsAsync(Solution solution, CancellationToken cancellationToken) =>
+        projects
+            .ToAsyncEnumerable()
+            .SelectMany(project =>
+                project.In(solution).CompileAsync(settings).Where(one => !ProjectSettings.IsExempt(one.Options)).Take(1)
+            )
+            .ToListAsync(cancellationToken);
 }

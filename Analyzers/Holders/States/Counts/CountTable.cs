@@ -72,7 +72,10 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         _reads[holder]
             .SelectMany(solver.Counts.ListAt)
             .Where(step => IsTotal(step) && step.Fact is SizeFact { IsNegated: false })
-            .Select(AtCounter);
+            .Select(AtCounter)
+            .Where(total =>
+                !total.Function.Project.IsTest || total.Function.Project == graph.Shapes.ProjectOf(holder.Field!)
+            );
 
     /// <summary>An addition in a function or in its helpers whose amount comes from no known bytes. It may be any size.</summary>
     public SyntaxNode? UnexplainedAddition(FlowFunction function) => _unexplained.GetOrCompute(function, _ =>

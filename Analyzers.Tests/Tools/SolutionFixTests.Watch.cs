@@ -1,0 +1,161 @@
+using System.Diagnostics;
+using MemTrace.Analyzers.Rules;
+using MemTrace.Tool;
+using MemTrace.Tool.Baselines;
+using Microsoft.CodeAnalysis;
+using static MemTrace.Analyzers.Tests.Support.TestSolution;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+/// <content>Watches, baselines and the owners of files.</content>
+public sealed partial class SolutionFixTests
+{
+    /// <summary>Other code can change its queue, so it has no exact fix.</summary>
+    private static readonly string s_openOutbox = Outbox.Replace("private readonly", "public readonly");
+
+    [Theory]
+    [InlineData("", "Cache")]
+    [InlineData(
+        "[MemTrace.CountsMemory] long _bytes; public void Put(int key, byte[] page) { _entries.Add(key, page); _bytes += page.Length; }",
+        "CountedCache"
+    )]
+    public async Task Watch_CoversTheHolderAndItsCache_OnceForAllFrameworks(string members, string kind)
+    {
+        _solution.Add("Queues", s_openOutbox);
+        _solution.Load("Queues", [], framework: "OLD");
+        _solution.Add("App", Cache.Replace("[MemTrace.Lends", members + "[MemTrace.Lends") + Sender, "Queues");
+        AddRuntime("Queues", "App");
+
+        var result = await FixAsync(watches: true);
+
+        Assert.DoesNotContain(result.Check.Findings, finding =>
+            finding.IsWarningOrError || finding.Holder == "F:Outbox._items"
+        );
+        Assert.Equal(
+            [
+                $"""MemoryTrace.Default.Child("Cache._entries").Watch(this, static self => self._entries, WatchKind.{kind});""",
+                """MemoryTrace.Default.Child("Outbox._items").Watch(this, static self => self._items);""",
+            ],
+            result
+                .Files.SelectMany(file => file.After.Lines)
+                .Select(line => $"{line}".Trim())
+                .Where(line => line.Contains("Watch("))
+        );
+    }
+
+    [Fact]
+    public async Task Watch_LeavesAFieldToItsExactFix()
+    {
+        _solution.AddThreeProjects();
+        AddRuntime("Queues", "Storage");
+
+        var result = await FixAsync(watches: true);
+
+        AssertOutboxIsCounted(result);
+        Assert.Contains(".Gauge(this, static self => self.ItemsBytes);", $"{result.Files[0].After}");
+        Assert.DoesNotContain("Watch", $"{result.Files[0].After}");
+        Assert.Empty(result.UnreadCounters);
+    }
+
+    [Fact]
+    public async Task NewCounter_WithoutTheRuntime_IsReportedAsUnread()
+    {
+        _solution.AddThreeProjects();
+
+        Assert.Contains("Nothing reads 'Outbox._itemsBytes' yet.", ReportOf(await FixAsync()));
+    }
+
+    [Fact]
+    public async Task MissingRuntime_IsNamed_WithTheNumberOfWarningsThatItFixes()
+    {
+        _solution.AddThreeProjects(
+            s_openOutbox.Replace(
+                "=> _items.Enqueue(bytes);",
+                "{ _items.Enqueue(bytes); Jobs.Add(() => bytes.Length); } public List<Func<int>> Jobs = [];"
+            )
+        );
+
+        Assert.Matches(
+            "2 warnings before, 2 left.\n.* would fix 1 warning after: dotnet add \".*Queues.csproj\" package MemTrace\n",
+            ReportOf(await FixAsync(watches: true))
+        );
+
+        AddRuntime("Queues");
+        Assert.True(await FixAsync() is { Files: [], Notes: ["'memtrace fix --watch' would fix 1 warning."] });
+        var result = await FixAsync(watches: true);
+        Assert.Contains("a watch does not look into tasks, delegates", Assert.Single(result.Left).Reason);
+        Assert.Matches("'Cache._entries' cannot be watched, .*Storage.csproj", Assert.Single(result.Notes));
+    }
+
+    [Theory]
+    [InlineData("App", "PublishAot = true", "App is for Native AOT")]
+    [InlineData("Queues", "NuGetPackageRoot = FOLDER", "'Queues.cs' belongs to a NuGet package")]
+    public async Task Watch_ThatIsRefused_ChangesNothing(string project, string property, string reason)
+    {
+        _solution.AddThreeProjects(s_openOutbox);
+        _solution.Configure(project, "build_property." + property.Replace("FOLDER", _solution.Folder));
+        AddRuntime("Queues", "Storage");
+
+        var result = await FixAsync(watches: true);
+
+        Assert.Empty(result.Files);
+        Assert.Contains("cannot be watched, because " + reason, Assert.Single(result.Left).Reason);
+    }
+
+    [Fact]
+    public async Task IncludeBaseline_DropsOnlyTheEntriesThatItHasFixed()
+    {
+        _solution.Add("Queues", Outbox + s_openOutbox.Replace("Outbox", "Open"));
+        var (path, kept) = (
+            Path.Combine(_solution.Folder, BaselineFile.Name),
+            EntryFor("Open._items") + EntryFor("Gone._other")
+        );
+        File.WriteAllText(path, "// Known\r\n" + EntryFor("Outbox._items") + kept);
+        _solution.Solution = _solution
+            .DocumentOf("Queues")
+            .Project.AddDocument(BaselineFile.Name, File.ReadAllText(path), filePath: path)
+            .Project.Solution;
+        Assert.True(await FixAsync(collections: true) is { Files: [], Left: [] });
+
+        var result = await FixAsync(collections: true, includesBaseline: true);
+
+        Assert.Equal([_solution.PathOf("Queues"), path], result.Files.Select(file => file.Path));
+        Assert.Equal("// Known\r\n" + kept, $"{result.Files[1].After}");
+        Assert.Equal("F:Open._items", Assert.Single(result.Left).Warning.Holder);
+
+        static string EntryFor(string field) =>
+            BaselineFile.AttributeFor(Descriptors.MT1011UncountedCollection, "F:" + field)
+            + " // Queues.csproj (NET)\r\n";
+    }
+
+    [Fact]
+    public void Saving_AsRoot_KeepsTheOwner()
+    {
+        Assert.SkipUnless(
+            OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess,
+            "Only root can give a file away."
+        );
+        var path = _solution.PathOf("Owned");
+        File.WriteAllText(path, "longer than the new text");
+        Run("chown", "1234:5678", path);
+
+        OutputFile.ReplaceAll([(path, "new"u8.ToArray())]);
+
+        Assert.Equal(("new", "1234:5678\n"), (File.ReadAllText(path), Run("stat", "-c", "%u:%g", path)));
+
+        static string Run(string program, params string[] arguments)
+        {
+            using var process = Process.Start(
+                new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true }
+            )!;
+            return process.StandardOutput.ReadToEnd();
+        }
+    }
+
+    private void AddRuntime(params string[] projects)
+    {
+        var runtime = MetadataReference.CreateFromFile(typeof(MemoryTrace).Assembly.Location);
+        foreach (var target in _solution.Solution.Projects.Where(target => projects.Contains(target.AssemblyName)))
+            _solution.Solution = _solution.Solution.AddMetadataReference(target.Id, runtime);
+    }
+}

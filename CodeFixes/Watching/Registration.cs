@@ -1,0 +1,122 @@
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Watching;
+
+/// <summary>Writes a call of <c>Watch</c> or <c>Gauge</c> that runs once for each object, or once for the class of a static member.</summary>
+/// <param name="member">The member that names the node.</param>
+/// <param name="method">The name of the method.</param>
+/// <param name="lastArguments">Writes the body of the function and what follows it. It gets the text before a member of the owner, and the file.</param>
+internal sealed class Registration(ISymbol member, string method, Func<string, SourceEdit, string> lastArguments)
+{
+    /// <summary>The written constructors that do not call another one. A primary constructor is its type's declaration.</summary>
+    public List<SyntaxNode> Constructors { get; } =
+    [
+        .. from constructor in member.ContainingType.Constructors
+        where constructor.IsStatic == member.IsStatic && !constructor.IsImplicitlyDeclared
+        from reference in (constructor.PartialImplementationPart ?? constructor).DeclaringSyntaxReferences
+        let code = reference.GetSyntax()
+        where !code.ChildNodes().Any(part => part.IsKind(SyntaxKind.ThisConstructorInitializer))
+        select code,
+    ];
+
+    /// <summary>Why the constructors cannot make the call, or null.</summary>
+    public string? ObstacleIn(SourceEdit edit) =>
+        member switch
+        {
+            { IsStatic: false, ContainingType.IsValueType: true } => "a struct cannot own a registration",
+            { IsStatic: false, ContainingType.IsRecord: true } => "'with' copies a record without its constructor",
+            _ when Constructors.Exists(code => Bodies.Of(code) is null) => "a primary constructor cannot pass 'this'",
+            _ when Constructors.Exists(code => edit.Source.Beside(code.SyntaxTree) is null) =>
+                "a constructor is generated",
+            _ when member.ContainingType.DeclaringSyntaxReferences.Any(part =>
+                    MayHaveInactiveConstructor(part.GetSyntax())
+                ) => "an inactive '#if' branch may have a constructor",
+            _ => null,
+        };
+
+    /// <summary>Adds the call to each constructor. If there is none, one is declared in the given part of the class.</summary>
+    public SourceEdit AddToConstructors(SourceEdit edit, TypeDeclarationSyntax type)
+    {
+        foreach (var constructor in Constructors.Cast<ConstructorDeclarationSyntax>())
+            AddTo(constructor, edit.At(constructor));
+        if (Constructors is [])
+            Declare(type, edit.At(type));
+        return edit;
+    }
+
+    public NewStatement Statement(IEnumerable<ISymbol> inScope, SourceEdit edit, int position)
+    {
+        var model = edit.Source.Model;
+        var modifier = model.SyntaxTree.Options is CSharpParseOptions { LanguageVersion: >= LanguageVersion.CSharp9 }
+            ? "static "
+            : "";
+        var arguments = member.IsStatic
+            ? $"typeof({member.ContainingType.ToMinimalDisplayString(model, position)}), {modifier}_ => {lastArguments("", edit)}"
+            : $"this, {modifier}self => {lastArguments("self.", edit)}";
+        return NewStatement.Line($"{TraceNode.Of(member, inScope, edit, position)}.{method}({arguments});");
+    }
+
+    private bool MayHaveInactiveConstructor(SyntaxNode part) =>
+        part.ChildNodesAndTokens()
+            .SelectMany(child => child.GetLeadingTrivia())
+            .Where(trivia => trivia.IsKind(SyntaxKind.DisabledTextTrivia))
+            .SelectMany(text => SyntaxFactory.ParseCompilationUnit($"class C {{ {text} }}").DescendantNodes())
+            .OfType<ConstructorDeclarationSyntax>()
+            .Any(constructor => constructor.Identifier.ValueText == member.ContainingType.Name);
+
+    /// <summary>At its end, the object is complete. A constructor that can return early gets the call at its start.</summary>
+    private void AddTo(ConstructorDeclarationSyntax constructor, SourceEdit edit)
+    {
+        var body = Bodies.Of(constructor)!;
+        var returnsEarly = body.DescendantNodes()
+            .OfType<ReturnStatementSyntax>()
+            .Any(exit => Bodies.Around(exit) == constructor);
+        var parameters = edit.Source.Model.GetDeclaredSymbol(constructor)!.Parameters;
+        var call = Statement(
+            [.. returnsEarly ? [] : TraceNode.FieldsBeside(member), .. parameters],
+            edit,
+            body.SpanStart
+        );
+        if (body is ArrowExpressionClauseSyntax arrow)
+            edit.ToBlock(arrow, NewStatement.Line($"{arrow.Expression};"), call);
+        else if (returnsEarly)
+            edit.InsertAtStart((BlockSyntax)body, call);
+        else
+            Append((BlockSyntax)body, call.Head, edit);
+    }
+
+    /// <summary>The call goes just before the brace, because the last statement may be under <c>#if</c>.</summary>
+    private static void Append(BlockSyntax block, string call, SourceEdit edit)
+    {
+        var (layout, end) = (edit.Source.Layout, block.CloseBraceToken.SpanStart);
+        var outer = layout.IndentAt(end);
+        var inner = block.Statements is [.., var last] ? layout.IndentAt(last.SpanStart) : outer + layout.Unit;
+        if (layout.IsFirstOnLine(end))
+            edit.Insert(end - outer.Length, inner + call + layout.EndOfLine);
+        else
+            edit.Insert(end, call + " ");
+    }
+
+    /// <summary>It has the accessibility of the constructor that the compiler wrote.</summary>
+    private void Declare(TypeDeclarationSyntax type, SourceEdit edit)
+    {
+        var modifier =
+            member.IsStatic ? "static"
+            : member.ContainingType.IsAbstract ? "protected"
+            : "public";
+        var call = Statement(TraceNode.FieldsBeside(member), edit, type.OpenBraceToken.Span.End);
+        string[] summary = member.IsStatic
+            ? []
+            : ["/// <summary>Creates an object whose bytes are in the memory trace.</summary>"];
+        edit.AddAfterFields(
+            type,
+            [
+                .. summary,
+                .. NewStatement.Braced($"{modifier} {type.Identifier.Text}()", call).Lines("", edit.Source.Layout),
+            ]
+        );
+    }
+}

@@ -1,0 +1,68 @@
+using MemTrace.CodeFixes;
+using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Watching;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Reports;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing;
+
+/// <summary>Says for the warnings that a pass has left whether a watch of their field would fix them.</summary>
+/// <param name="failures">Why an earlier watch of a field was of no use.</param>
+internal sealed class WatchPlan(IReadOnlyDictionary<WatchedField, string> failures)
+{
+    private readonly Dictionary<(string Rule, SourceRange? Place), Candidate> _candidates = [];
+
+    /// <summary>The fields that can be watched now.</summary>
+    public List<WatchedField> FieldsFor(IEnumerable<Finding> warnings) =>
+        [.. Possible(warnings).Where(one => one.HasRuntime).Select(one => one.Field).Distinct()];
+
+    public async Task AddAsync(AnalyzedDocument source, Diagnostic warning)
+    {
+        if (Fault.TryCreate(source, warning, default) is not { } fault || HolderWatch.EditFor(fault) is not { } edit)
+            return;
+        var document = source.Document.Project.Solution.GetDocument(fault.Holder!.Locations[0].SourceTree)!;
+        var field = WatchedField.Of(fault.Holder);
+        var obstacle = edit.Flaw
+            ?? failures.GetValueOrDefault(field)
+            ?? await RuntimePackage.ObstacleAsync(document.Project);
+        _candidates.TryAdd(
+            (warning.Id, SourceRange.Of(warning.Location)),
+            new(field, document.Project.FilePath!, await RuntimePackage.IsInAsync(document.Project), obstacle)
+        );
+    }
+
+    /// <summary>What follows the reason why a warning has no exact fix. Empty if it is about no field.</summary>
+    public string RemarkOn(Finding warning) =>
+        Find(warning) switch
+        {
+            null => "",
+            { Obstacle: { } obstacle } => $" The field cannot be watched, because {obstacle}",
+            { HasRuntime: true } => " --watch would watch the field.",
+            _ => " With the package MemTrace, --watch would watch the field.",
+        };
+
+    public IEnumerable<string> NextSteps(IEnumerable<Finding> warnings) =>
+        from candidate in Possible(warnings)
+        group candidate by candidate.HasRuntime ? null : candidate.ProjectFile into same
+        let effect = $"'memtrace fix --watch' would fix {Words.Count(same.Count(), "warning")}"
+        select same.Key is null ? effect + "." : $"{effect} after: {RuntimePackage.CommandFor(same.Key)}";
+
+    private Candidate? Find(Finding warning) => _candidates.GetValueOrDefault((warning.Rule.Id, warning.Place));
+
+    private IEnumerable<Candidate> Possible(IEnumerable<Finding> warnings) =>
+        warnings.Select(Find).OfType<Candidate>().Where(one => one.Obstacle is null);
+
+    private sealed record Candidate(WatchedField Field, string ProjectFile, bool HasRuntime, string? Obstacle);
+}
+
+/// <summary>A field, named so that edits and frameworks do not matter.</summary>
+/// <param name="Id">Its documentation ID.</param>
+/// <param name="Path">The file that declares it.</param>
+internal sealed record WatchedField(string Id, string Path)
+{
+    public WatchKind Kind { get; init; } = WatchKind.Holder;
+
+    public static WatchedField Of(ISymbol field) =>
+        new(field.GetDocumentationCommentId() ?? field.Name, field.Locations[0].SourceTree!.FilePath);
+}
