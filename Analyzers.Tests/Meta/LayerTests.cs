@@ -33,6 +33,7 @@ public class LayerTests
         "Paths.Inference",
         "Paths.Members",
         "Counters.Members",
+        "Counters.Entries",
         "Holders",
         "Rules",
     ];

@@ -30,7 +30,7 @@ internal static class ProgramCoverage
     /// <summary>The programs with a doubt about a borrow, an owned field or a trace, whose places are all clean by themselves.</summary>
     private static readonly string[] s_withDoubtAboutNoPlace =
     [
-        "Amounts/CountedCopies/ElementIsCountedInAFieldOfItsOwn.Correct",
+        "Amounts/ElementsWithCopies/PeerIsRemovedWithItsWindow.Faulty",
         "Amounts/TracesBesideCollections/ElementIsQueuedAgainAndSubtracted.Faulty",
         "Borrows/Wrappers/ReadFromPublicWrapper.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",

@@ -528,7 +528,7 @@ namespace ElementIsCountedInAFieldOfItsOwn.Correct
         {
             var chunk = _ahead.Dequeue();
             if (_last is not null)
-                budget.Refund(_last.Size); // MT5001
+                budget.Refund(_last.Size);
             _last = chunk;
         }
 

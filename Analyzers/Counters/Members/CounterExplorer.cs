@@ -24,6 +24,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
     private const int NestedStatesPerJoin = 4 * ExactStatesPerJoin;
 
     private readonly Dictionary<(ISymbol Member, CounterUsers Users), SizeSampler> _samplers = [];
+    private readonly HashSet<Field> _runningTotals = [];
 
     /// <inheritdoc cref="CounterScope.Movable"/>
     public List<Field> Movable { get; set; } = [];
@@ -44,13 +45,22 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
         if (_samplers.TryGetValue((method, users), out var known))
             return known;
         var sampler = _samplers[(method, users)] = new();
-        var options = OptionsFor(method, users, users.OnlyUpdates, hasFreeKeys: false) with { Steps = SampleSteps };
-        var entry = EntryBuilder.For(context, method);
-        if (Explorer.Explore(entry, options, [sampler]).Effort.RanOutOfBudget)
-            Explorer.Explore(entry, options with { IsSliced = true, Reach = Reach.Near }, [sampler]);
-
+        var options = OptionsFor(method, users, users.OnlyUpdates, hasFreeKeys: false);
+        Watch(method, options, sampler);
+        _runningTotals.UnionWith(sampler.RunningTotals);
         return sampler;
     }
+
+    /// <summary>Any helper may do one half of a move, so all of them run.</summary>
+    public void SampleMoves(IMethodSymbol method, CounterUsers users, MoveSampler sampler) =>
+        Watch(
+            method,
+            OptionsFor(method, users, users.IsInvolved, hasFreeKeys: true) with
+            {
+                StatesPerJoin = ExactStatesPerJoin,
+            },
+            sampler
+        );
 
     /// <summary>Slices come first, because they are cheap. They may leave out a number that a size needs.</summary>
     public List<Mismatch> Check(
@@ -91,7 +101,15 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
 
         (List<Mismatch> Found, Effort Effort) Run(ExecutionOptions bounds)
         {
-            var check = new CounterCheck(model.Measures, model.Samples, RoleOf(method, model.Users.Counter));
+            var check = new CounterCheck(
+                model.Measures,
+                model.Samples,
+                RoleOf(method, model.Users.Counter),
+                new(_runningTotals)
+            )
+            {
+                Slots = model.Users.Slots,
+            };
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
             HasMatchedRemoval |= check.SubtractsRemovals;
             needsDetail |= check.ResetsAfterRemovals;
@@ -102,6 +120,22 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 );
             return (mismatches, exploration.Effort);
         }
+    }
+
+    private void Watch(IMethodSymbol method, ExecutionOptions options, CounterWatch sampler)
+    {
+        var entry = EntryBuilder.For(context, method);
+        if (Explorer.Explore(entry, options with { Steps = SampleSteps }, [sampler]).Effort.RanOutOfBudget)
+            Explorer.Explore(
+                entry,
+                options with
+                {
+                    Steps = SampleSteps,
+                    IsSliced = true,
+                    Reach = Reach.Near,
+                },
+                [sampler]
+            );
     }
 
     private MemberRole RoleOf(IMethodSymbol method, Field counter) =>
@@ -139,6 +173,9 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 IsSetting = users.IsSetting,
                 HasFreeKeys = hasFreeKeys,
                 Nestings = users.Nestings,
+                InnerCounter = users.Helper?.Counter,
+                UpdatesInnerCounter = users.UpdatesHelper,
+                Slots = users.Slots,
                 Movable = Movable,
                 IsShared = collection => MayOverlapItself(method) && CountingTypes.IsShared(type, collection, context),
                 Recodes = CountingTypes.Recodes,

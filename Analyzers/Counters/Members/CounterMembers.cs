@@ -20,14 +20,17 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
 
     public Dictionary<ISymbol, CounterChecks.Result> Results { get; } = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The class around a nested collection knows nothing of the counter, so a change in it is shown at the member.</summary>
+    /// <summary>
+    /// The class around a nested collection knows nothing of the counter, and a helper nothing of the collection.
+    /// So a change in either is shown at the member.
+    /// </summary>
     public IEnumerable<Mismatch> ShownMismatches() =>
         from member in WithCallers(_users.DirectUsers(), user =>
             ResultOf(user).IsLeftToCallers || (_users.Nestings is not [] && !user.ReturnsVoid)
         )
         where !IsNeverCalled(member)
         from mismatch in ResultOf(member).Shown
-        let isInside = _users.Nestings is not []
+        let isInside = (_users.Nestings is not [] || _users.Helper is not null)
             && new Verdict(FindingKind.CounterMismatch, mismatch.Site, null).InOwnCode(_users.Type) is null
         select mismatch with
         {

@@ -19,11 +19,17 @@ internal sealed class CounterUsers(
 
     public Field Counter => counter;
 
+    /// <summary>Null unless the counter is inside a helper object.</summary>
+    public CounterHelper? Helper { get; } = CounterHelper.In((ISymbol)counter.Member!, context);
+
     public INamedTypeSymbol Type => type;
 
     public Dictionary<Field, Field> Collections => collections;
 
     public List<CountedNesting> Nestings { get; init; } = [];
+
+    /// <inheritdoc cref="CounterScope.Slots"/>
+    public List<Field> Slots { get; init; } = [];
 
     public FlowTable Flows => field ??= new(this);
 
@@ -31,8 +37,8 @@ internal sealed class CounterUsers(
 
     bool IFlowFacts.HasLenders => false;
 
-    public CounterUsers With(Dictionary<Field, Field> fields, List<CountedNesting> nestings) =>
-        new(type, counter, fields, context) { Nestings = nestings };
+    public CounterUsers With(Dictionary<Field, Field> fields, List<CountedNesting> nestings, List<Field> slots) =>
+        new(type, counter, fields, context) { Nestings = nestings, Slots = slots };
 
     /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
     public IEnumerable<IMethodSymbol> Updaters() =>
@@ -46,7 +52,7 @@ internal sealed class CounterUsers(
 
     /// <summary>The members that change the counter or use a collection in their own code.</summary>
     public IEnumerable<IMethodSymbol> DirectUsers() =>
-        Mentioning([counter, .. collections.Keys])
+        Mentioning([counter, .. collections.Keys, .. Slots])
             .Where(member => Contains(member, instruction => IsUpdate(instruction) || IsCollectionUse(instruction)));
 
     public IEnumerable<Site> UpdateSites() =>
@@ -80,9 +86,13 @@ internal sealed class CounterUsers(
             ? !Contains(getter, read => read.Data is MethodCallee || (read.Data is Field part && !IsFixed(part)))
             : IsFixed(field);
 
-    public bool SubtractsFromTrace() =>
-        Mentioning([counter])
-            .Any(member => Contains(member, instruction => instruction.Op == OpCode.Release && IsUpdate(instruction)));
+    public bool AddsToTrace() => HasUpdate(update => update.Op == OpCode.Report);
+
+    public bool SubtractsFromTrace() => HasUpdate(update => update.Op == OpCode.Release);
+
+    /// <summary>Whether the trace has a way to subtract. Otherwise it is a total that only grows.</summary>
+    public bool CanSubtract() =>
+        Helper is not null || HasUpdate(update => update.Data is Accounting { CanBeSubtracted: true });
 
     /// <summary>Whether a member only subtracts, and goes through a collection, as for a sum over its elements.</summary>
     public bool SubtractsInBulk(IMethodSymbol member) =>
@@ -112,6 +122,8 @@ internal sealed class CounterUsers(
                     MayBeInvolved
                 );
 
+    public bool UpdatesHelper(Callee callee) => Helper?.IsUpdatedBy(callee) == true;
+
     public bool IsEvent(Instruction instruction) =>
         instruction.Op == OpCode.Tally
         || IsUpdate(instruction)
@@ -139,6 +151,10 @@ internal sealed class CounterUsers(
 
     bool IFlowFacts.MayUse(Callee callee, int argument) => callee.Kind == CalleeKind.Inline;
 
+    private bool HasUpdate(Func<Instruction, bool> matches) =>
+        Mentioning([counter])
+            .Any(member => Contains(member, instruction => matches(instruction) && IsUpdate(instruction)));
+
     private bool IsFixed(Field field) =>
         field is { Member: not null, Kind: not FieldKind.Computed }
         && !Mentioning([field])
@@ -158,15 +174,18 @@ internal sealed class CounterUsers(
             SymbolFacts.Same(home.OutermostType(), type.OutermostType())
             || type.SelfAndBases().Any(part => SymbolFacts.Same(part, home))
         )
-        && collections.Keys.Append(counter).Any(callee.MayAccess);
+        && collections.Keys.Concat(Slots).Append(counter).Any(callee.MayAccess);
 
     /// <summary>Which trace gets a number is known only on a path.</summary>
     private bool IsUpdate(Instruction instruction) =>
-        instruction.Data is Accounting { Form: ArgumentForm.Number } how
-        && how.Counter == (counter.IsCounter ? counter : null);
+        Helper?.IsUpdate(instruction)
+        ?? (
+            instruction.Data is Accounting { Form: ArgumentForm.Number } how
+            && how.Counter == (counter.IsCounter ? counter : null)
+        );
 
     private bool IsCollectionUse(Instruction instruction) =>
-        instruction.Data is Field field && collections.ContainsKey(field);
+        instruction.Data is Field field && (collections.ContainsKey(field) || Slots.Contains(field));
 
     private bool Contains(IMethodSymbol member, Func<Instruction, bool> matches) =>
         context.Callees.TryLower(member) is { } code && CallTree.Contains(code.Body, matches, _ => false);

@@ -11,21 +11,23 @@ namespace MemTrace.Analyzers.Counters.Members;
 /// <summary>Finds the counters of a type, and the collections that they may measure.</summary>
 internal static class CountingTypes
 {
-    /// <summary>The fields and properties with <c>[CountsMemory]</c>, also inherited ones, and the fields that have a trace.</summary>
+    /// <summary>The fields and properties with <c>[CountsMemory]</c>, also inherited ones, and the fields that have a trace or a helper.</summary>
     public static IEnumerable<ISymbol> CountersOf(INamedTypeSymbol type, LoweringContext context)
     {
-        if (
-            !context.Contracts.HasReports
-            || !context.Contracts.AmountNames.Any(name => context.NamesAround(type).Mentioning(name).Any())
-        )
+        if (!context.Contracts.HasReports)
             return [];
+        var helpers = type.GetMembers()
+            .Where(member => member is IFieldSymbol && CounterHelper.In(member, context) is not null);
+        if (!context.Contracts.AmountNames.Any(name => context.NamesAround(type).Mentioning(name).Any()))
+            return helpers;
         var members = type.SelfAndBases().SelectMany(part => part.GetMembers()).ToList();
         return members
             .Where(member =>
                 member is IPropertySymbol or IFieldSymbol { AssociatedSymbol: null }
                 && context.Contracts.For(member).Counts
             )
-            .Concat(members.OfType<IFieldSymbol>().Where(field => context.TypeOf(field.Type).Has(TypeTraits.Trace)));
+            .Concat(members.OfType<IFieldSymbol>().Where(field => context.TypeOf(field.Type).Has(TypeTraits.Trace)))
+            .Union(helpers, SymbolEqualityComparer.Default);
     }
 
     /// <summary>The collection that each field stands for. A lookup or the writer of a channel stands for the field that it comes from.</summary>
@@ -40,6 +42,16 @@ internal static class CountingTypes
             select (Field: context.Fields.Of(field), Source: context.Fields.Of(source))
         ).ToDictionary(pair => pair.Field, pair => pair.Source);
     }
+
+    /// <summary>The fields that could hold one element for a while.</summary>
+    public static List<Field> SlotsOf(INamedTypeSymbol type, LoweringContext context) =>
+        [
+            .. from field in type.GetMembers().OfType<IFieldSymbol>()
+            where !PlainTypes.IsScalar(field.Type) && !IsCollection(field.Type)
+            let slot = context.Fields.Of(field)
+            where slot is { Kind: FieldKind.Mutable, IsDictionary: false }
+            select slot,
+        ];
 
     /// <summary>The collections in the elements of the type's collections, and in the objects that the type creates for itself.</summary>
     public static IEnumerable<CountedNesting> NestingsOf(INamedTypeSymbol type, LoweringContext context) =>
@@ -96,14 +108,14 @@ internal static class CountingTypes
         );
     }
 
-    private static bool IsCreatedHere(IFieldSymbol field, LoweringContext context) =>
+    public static bool IsCreatedHere(IFieldSymbol field, LoweringContext context) =>
         context.Project.HasSource(field.Type)
         && field
             .DeclaringSyntaxReferences.SelectMany(declaration => declaration.GetSyntax().DescendantNodes())
             .Concat(context.Fields.AssignedValues(field))
             .Any(value => value is BaseObjectCreationExpressionSyntax);
 
-    private static bool IsCollection(ITypeSymbol type) =>
+    public static bool IsCollection(ITypeSymbol type) =>
         FrameworkTypes.IsSystem(type)
             ? type.IsReferenceType && ModelTable.Shipped.HasTag("counts", type.Name, "*")
             : OwnQueues.IsQueue(type);

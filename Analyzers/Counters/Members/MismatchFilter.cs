@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Counters.Tallies;
 using MemTrace.Analyzers.Paths.Domain;
+using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Analyzers.Counters.Members;
 
@@ -8,14 +9,25 @@ namespace MemTrace.Analyzers.Counters.Members;
 /// <param name="subtractsRemovals">Some member subtracts the sizes of elements, or a counter gets the same amounts as this trace.</param>
 internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
 {
+    public static readonly Reason NeverSubtracted = Remedy.ChangeBoth.For(
+        "counted elements leave here, and their class is not seen to subtract them"
+    );
+
     public (List<Mismatch> Faults, Mismatch? Doubt) Apply(List<Mismatch> all)
     {
         var found = all.Select(mismatch => Weigh(mismatch, all)).OrderBy(mismatch => mismatch.Site.Position).ToList();
         if (found.Find(SpoilsCounter) is { } whole)
-            return ([], IsShownDoubt(whole) ? whole : null);
+            return ([], IsShownDoubt(whole) || found.Exists(IsShownFault) ? whole : null);
         var faults = found.FindAll(IsShownFault);
-        return (faults, found.Find(doubt => IsShownDoubt(doubt) && !faults.Exists(fault => fault.Site == doubt.Site)));
+        var doubt = found.Find(one => IsShownDoubt(one) && !faults.Exists(fault => fault.Site == one.Site));
+        return (faults, doubt ?? found.Except(faults).FirstOrDefault(IsLeftInTrace)?.Undecided(NeverSubtracted));
     }
+
+    private bool IsLeftInTrace(Mismatch mismatch) =>
+        mismatch.Change is ChangeKind.Removed or ChangeKind.Cleared
+        && !users.Counter.IsCounter
+        && !subtractsRemovals
+        && users.CanSubtract();
 
     /// <summary>An update without a change to a collection may count something else, if another such update takes it back.</summary>
     private Mismatch Weigh(Mismatch mismatch, List<Mismatch> all) =>
@@ -51,7 +63,11 @@ internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
             mismatch is { Kind: MismatchKind.OtherAmount, Sign: < 0, DependsOnCallers: true, IsFromContent: false };
         var mayBeWrongSubtraction =
             mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true, Sign: 0, Change: ChangeKind.Removed };
-        var mattersForTrace = mayBeWrongSubtraction || (subtractsRemovals && (isAboutElement || isStraySubtraction));
+        var mattersForTrace =
+            mayBeWrongSubtraction
+            || (
+                subtractsRemovals && (isAboutElement || isStraySubtraction || mismatch.Kind == MismatchKind.OutOfBudget)
+            );
         return mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
             && (users.Counter.IsCounter || mattersForTrace);
     }

@@ -30,7 +30,7 @@ internal sealed class NodeIndexes(
     private static IEnumerable<SampledChange> LoneRemovals(SizeSampler member) =>
         Measures
             .SizedChanges(member.Samples.FindAll(step => step.Changes.Count(change => !change.IsInsertion) == 1))
-            .Where(change => !change.IsInsertion && !member.Moves.Any(move => move.Site == change.Site));
+            .Where(change => !change.IsInsertion && !member.Moves.Contains(change.Site));
 
     private static IEnumerable<Field> PartnersOf(Field collection, List<(Field Index, Field List)> pairs) =>
         from pair in pairs

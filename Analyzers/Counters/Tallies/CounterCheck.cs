@@ -12,13 +12,12 @@ namespace MemTrace.Analyzers.Counters.Tallies;
 /// <param name="measures">The ways to measure the collections. The path must be right by one of them.</param>
 /// <param name="samples">The updates from which these were found.</param>
 /// <param name="role">What the analyzed member is to its object.</param>
-internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samples, MemberRole role) : CounterWatch
+/// <param name="totals">Judges the numbers that stand for all elements.</param>
+internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samples, MemberRole role, Totals totals)
+    : CounterWatch
 {
     /// <summary>How many iterations may leave the counter behind. The path may add up their sizes, and apply them later.</summary>
     private const int MaxOpenSteps = 2;
-
-    /// <summary>The same for the changes that it lags behind.</summary>
-    private const int MaxChanges = 6;
 
     private const string StaysCounted = "an element stays counted outside its collection";
     private static readonly Reason s_clearedOnOtherPaths = Remedy.ChangeBoth.For(
@@ -29,6 +28,18 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     );
     private static readonly Reason s_countedLate = Remedy.CountAtOnce.For(
         "the element is added to it only after other code has run"
+    );
+    private static readonly Reason s_countedInBatch = Remedy.ChangeBoth.For(
+        "a later iteration may update it for this element"
+    );
+    private static readonly Reason s_subtractedEarly = Remedy.AwaitFirst.For(
+        "a batch is subtracted already, and may be held across this await"
+    );
+    private static readonly Reason s_noTotal = Remedy.ChangeBoth.For(
+        "the amount that is subtracted for the cleared elements may not be their size"
+    );
+    private static readonly Reason s_noRecount = Remedy.ChangeBoth.For(
+        "it is assigned a value that may not be the size of all elements"
     );
 
     private readonly List<Mismatch> _mismatches = [];
@@ -51,13 +62,26 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>The clearings after which some path inserts an element that may be one of the old ones.</summary>
     private readonly HashSet<Site> _refilled = [];
 
+    /// <summary>The clearings for which some path subtracts the sizes in another sequence.</summary>
+    private readonly HashSet<Site> _subtractedUnseen = [];
+
     private readonly WrongSizes _wrongSizes = new();
 
     /// <summary>Some path calls code that may remove elements, or computes a new value for the counter.</summary>
     private bool _mayExplainZero;
 
+    /// <inheritdoc cref="CounterScope.Slots"/>
+    public List<Field> Slots { get; init; } = [];
+
     public List<Mismatch> Mismatches =>
-        [.. _mismatches.Select(ConfirmUnmatched).Select(ConfirmClearing).Select(ConfirmReset).OfType<Mismatch>()];
+        [
+            .. _mismatches
+                .Select(ConfirmUnmatched)
+                .Select(ConfirmConstant)
+                .Select(ConfirmClearing)
+                .Select(ConfirmReset)
+                .OfType<Mismatch>(),
+        ];
 
     /// <summary>Whether elements are left at such a reset shows only on paths that are not merged.</summary>
     public bool ResetsAfterRemovals =>
@@ -82,12 +106,16 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         // A constructor that assigns a collection replaces none.
         if (change.Kind == ChangeKind.Cleared && role == MemberRole.Constructor)
             return;
+        if (change.Kind == ChangeKind.Cleared && HasEmptyMirror(path, change.Collection))
+            return;
         if (change.Kind == ChangeKind.Cleared)
         {
-            // The total of the elements is not known, so any subtraction beside the clearing is presumed to be that total.
+            // The total of the elements is not known, so no subtraction beside the clearing is a fault.
             Events.Add((change.Site, path.Node));
             var isSubtracted =
-                state.Tally.Update is not null && MayBeTotal(path, state.Tally.Counted, change.Collection);
+                state.Tally.Update is not null && MaySubtractAll(path, state.Tally.Counted, change.Collection);
+            if (isSubtracted)
+                SubtractAll(path, state.Tally.Counted, change);
             state.Tally = isSubtracted ? Balance(state.Tally) : state.Tally with { Clearing = change };
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
             return;
@@ -148,8 +176,11 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var keys = tally
             .Keys.Where(known => known.Entry is not null || !isShared(known.Collection))
             .Select(known => known with { MayBeFilled = known.Entry is null });
-        if (path.Instruction.Op == OpCode.Suspend && path.State.Frame.Function.IsAsync)
-            path.State.Tally = tally with { Keys = [.. keys] };
+        if (path.Instruction.Op != OpCode.Suspend || !path.State.Frame.Function.IsAsync)
+            return;
+        path.State.Tally = tally with { Keys = [.. keys] };
+        if (tally.Has(TallyFlags.UsesSubtractedList))
+            _mismatches.Add(new(MismatchKind.Unclear, path.Site, path.Node, s_subtractedEarly) { HasUpdate = true });
     }
 
     /// <summary>
@@ -205,6 +236,10 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
                 : new TallyJudge(path, measures, samples, role, _wrongSizes).Mismatch(isInLoop: true);
         if (lag is not null)
         {
+            // The bounds end a loop long before its batch is full, so no path shows what it does then.
+            var mayFillBatch = !path.State.Frame.Function.CanReturn && IsStillHeld(path, tally.Drifts);
+            if (mayFillBatch && lag.Kind == MismatchKind.Fault)
+                lag = lag.Undecided(s_countedInBatch);
             AddUnlessSwitchedOff(_lags, lag, PathTests.OfSettings(path));
             _mayLeaveLoop |= path.State.Frame.Function.CanReturn;
         }
@@ -244,9 +279,10 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (
             path.State.Tally.Clearing is { } clearing
             && path.State.Tally.Reset is null
-            && MayBeTotal(path, amount, clearing.Collection)
+            && MaySubtractAll(path, amount, clearing.Collection)
         )
         {
+            SubtractAll(path, amount, clearing);
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
             // The list that was taken away is subtracted now, whatever becomes of it.
             if (clearing.Entry is { } list)
@@ -255,16 +291,21 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         }
 
         base.Count(path, amount);
+        _wrongSizes.NoteUpdate(amount);
         Events.Add((path.Site, path.Node));
         Shift(path, measures.ConvertAll(_ => amount));
+    }
+
+    protected override void OnNewValue(PathRun path, Value value)
+    {
+        if (role == MemberRole.Ordinary && path.State.Tally.Doubt is null && !totals.MayBeRecount(path, value))
+            _mismatches.Add(new(MismatchKind.Unclear, path.Site, path.Node, s_noRecount) { HasUpdate = true });
     }
 
     /// <summary>A store into an element that is in a collection may change its size.</summary>
     protected override void OnOtherStore(PathRun path, Store store)
     {
         var state = path.State;
-        if (store is { Holder.Role: InputRole.This, New: { } kept } && state.Tally.Changes.Any(HasLeft))
-            CounterScope.NoteMoveWithReport(state, kept);
         if (IsChangeable(path, store.Holder))
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
         foreach (
@@ -283,10 +324,6 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             var all = shrinkage.Select((amount, i) => measures[i].SizeIn(collection) is null ? known : amount);
             Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), [.. all]);
         }
-
-        // An element may stay counted in a field of its own, such as the one that is being sent.
-        bool HasLeft(ElementChange change) =>
-            change.Kind == ChangeKind.Removed && state[change.Entry!][Field.Value] == store.New;
     }
 
     /// <summary>Whether code that gets a value could remove elements with it, or change the size of one.</summary>
@@ -297,6 +334,17 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             return false;
         var isPartOfElement = symbol.Field != Field.Count && scope.EntryAround(path.State, symbol) is not null;
         return isPartOfElement || scope.CollectionOf(path.State, symbol) is not null;
+    }
+
+    /// <summary>Whether a variable that is read later leads to one of the values, or to the object whose size it is.</summary>
+    private static bool IsStillHeld(PathRun path, IEnumerable<Value> values)
+    {
+        var live = path.State.Frame.Stack.SelectMany(frame => frame.ValuesLiveAt(frame.Position));
+        var wanted = values
+            .SelectMany(value => value.Terms)
+            .SelectMany(term => term.Symbol.Inputs)
+            .SelectMany(input => input.Holders);
+        return path.State.Reach(live, entersOwner: false).Intersect(wanted).Any();
     }
 
     /// <summary>Once the path has looked into a list that it has taken away, it is known which elements have left.</summary>
@@ -338,13 +386,23 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             ? mismatch.AsStray()
             : mismatch;
 
-    private Mismatch ConfirmClearing(Mismatch mismatch) =>
-        mismatch is { Kind: MismatchKind.Fault, Change: ChangeKind.Cleared } && _refilled.Contains(mismatch.Site)
-            ? mismatch.Undecided(Remedy.ChangeBoth.For("the same elements may be inserted again"))
+    /// <summary>A constant that the member counts also where no element changes, such as the overhead of the object, is no part of a size.</summary>
+    private Mismatch ConfirmConstant(Mismatch mismatch) =>
+        mismatch is { Kind: MismatchKind.Fault, ConstantDrift: { } drift }
+        && _mismatches.Exists(other => other.Kind == MismatchKind.OtherAmount && other.ConstantDrift == drift)
+            ? mismatch.Undecided(Remedy.ShareSize.For("a constant in the amount may be for something else"))
             : mismatch;
 
+    /// <summary>A copy such as <c>_queue.UnorderedItems.ToList()</c> may seem empty to a path on which its collection is not.</summary>
+    private Mismatch ConfirmClearing(Mismatch mismatch) =>
+        mismatch is not { Kind: MismatchKind.Fault, Change: ChangeKind.Cleared } ? mismatch
+        : _refilled.Contains(mismatch.Site)
+            ? mismatch.Undecided(Remedy.ChangeBoth.For("the same elements may be inserted again"))
+        : _subtractedUnseen.Contains(mismatch.Site) ? mismatch.Undecided(s_noTotal)
+        : mismatch;
+
     /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
-    private bool MayBeTotal(PathRun path, Value amount, Field cleared)
+    private bool MaySubtractAll(PathRun path, Value amount, Field cleared)
     {
         var mayBeSubtraction = path.Facts.RangeOf(amount) is not { Min: >= 0, Max: > 0 };
         var isOfOneElement =
@@ -352,6 +410,42 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             && terms.SelectMany(term => term.Symbol.Inputs).All(input => input.Root.Field == cleared);
         return (mayBeSubtraction && !isOfOneElement && !amount.Equals(Value.Zero))
             || (measures.Count > 1 && Shrunk.Count > 1);
+    }
+
+    /// <summary>The counter is right, and a collection with the same elements is empty. So nothing is left to subtract.</summary>
+    private bool HasEmptyMirror(PathRun path, Field cleared) =>
+        path.State.Tally is { Drifts.IsEmpty: true, Clearing: null, Reset: null }
+        && measures.Exists(measure =>
+            measure.SizeIn(cleared) is null && !measure.Collections.Except(EmptyCollections(path)).Any()
+        );
+
+    private void SubtractAll(PathRun path, Value amount, ElementChange clearing)
+    {
+        if (clearing.Entry is { } list && IsStillHeld(path, [list]))
+            path.State.Tally = path.State.Tally.With(TallyFlags.UsesSubtractedList);
+
+        var holders = amount.Terms.SelectMany(term => term.Symbol.Inputs).SelectMany(input => input.Holders);
+        if (
+            holders.Any(item =>
+                item is { Field: null, Parent: { } copy }
+                && path.Explorer.Options.Counter!.CollectionOf(path.State, copy) is null
+                && item.Source != SymbolSource.Size
+            )
+        )
+            _subtractedUnseen.Add(clearing.Site);
+
+        // The number of elements gives the total if all have one size. A mirror may have given it already.
+        var needsSum = measures.TrueForAll(measure =>
+            measure.SizeIn(clearing.Collection)?.DependsOnEntry ?? Drained.Count == 0
+        );
+        if (needsSum && !totals.MayBeTotal(path, amount))
+            _mismatches.Add(
+                new(MismatchKind.Unclear, clearing.Site, path.Node, s_noTotal)
+                {
+                    HasUpdate = true,
+                    Change = clearing.Kind,
+                }
+            );
     }
 
     /// <summary>Under settings for which no member counts an element, the counter is not kept.</summary>
@@ -380,6 +474,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var isSurelyFilled = kept.TrueForAll(collection => mismatch.FilledAtReset.Contains(collection!));
         if (_mayExplainZero && !isSurelyFilled)
             return null;
+        if (!kept.Contains(null) && KeptBesides(empty.Concat(Shrunk).Concat(Slots)).Contains(null))
+            return mismatch.Undecided(TallyJudge.MayBeInUse(kept[0]!));
         if (!kept.Contains(null))
             return mismatch with { Reason = $"{mismatch.Reason}, and {kept[0]!.Words} keeps its elements" };
         return KeptBesides(empty.Concat(Drained)).Contains(null) ? null : mismatch.Undecided(s_clearedOnOtherPaths);

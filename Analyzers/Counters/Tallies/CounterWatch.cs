@@ -7,6 +7,9 @@ namespace MemTrace.Analyzers.Counters.Tallies;
 /// <summary>Turns the events of a path into changes of a counter and of its collections.</summary>
 internal abstract class CounterWatch : Check
 {
+    /// <summary>How many changes a tally keeps. Without a bound, the states of a loop would never repeat.</summary>
+    protected const int MaxChanges = 6;
+
     /// <summary>The collections from which some path removes elements.</summary>
     public HashSet<Field> Shrunk { get; } = [];
 
@@ -24,7 +27,7 @@ internal abstract class CounterWatch : Check
     public sealed override void OnStore(PathRun path, Store store)
     {
         var scope = path.Explorer.Options.Counter!;
-        if (store.Field == scope.Counter && store.Field.IsCounter)
+        if (scope.IsUpdate(path.State, store))
             Assign(path, store);
         else if (
             store.Field is not null
@@ -34,10 +37,14 @@ internal abstract class CounterWatch : Check
             ReplaceCollection(path, store, scope.Innermost(collection));
         else if (scope.NestingIn(path.State, store.Holder) is { } nesting && store.Field?.Id == nesting.Part!.Id)
             ReplaceCollection(path, store, [nesting.Inner]);
+        else if (store.Field is not null && scope.Slots.Contains(store.Field))
+            ReplaceInSlot(path, store, store.Field);
         else if (store.Field is not null)
             OnOtherStore(path, store);
         else if (store is { New: null, Holder.Type: { } list } && scope.CollectionOf(path.State, store.Holder) is null)
             OnOtherRemoval(path, list);
+        else if (scope.CollectionOf(path.State, store.Holder) is null)
+            OnOtherInsertion(path, store);
     }
 
     public sealed override void OnCount(PathRun path, Value amount, Accounting how)
@@ -50,7 +57,20 @@ internal abstract class CounterWatch : Check
             Count(path, path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount);
     }
 
+    protected static IEnumerable<Field?> EmptyCollections(PathRun path) =>
+        path
+            .State.Heap.Keys.Where(list => path.Facts.Is(path.State[list][Field.Count], 0))
+            .Select(list => path.Explorer.Options.Counter!.CollectionOf(path.State, list));
+
+    protected static Symbol EntryFor(State state, Value element) =>
+        state.Create(HeapObject.Empty.With(Field.Value, element));
+
     protected virtual void OnOtherStore(PathRun path, Store store) { }
+
+    protected virtual void OnOtherInsertion(PathRun path, Store store) { }
+
+    /// <summary>The counter gets a value that is not zero, and does not build on its old one.</summary>
+    protected virtual void OnNewValue(PathRun path, Value value) { }
 
     protected virtual void OnOtherRemoval(PathRun path, IrType list) { }
 
@@ -65,10 +85,7 @@ internal abstract class CounterWatch : Check
         var isInHandler = isReset && path.Trail?.Step == TrailStep.Exception;
         var flags = TallyFlags.Recounted | (isInHandler ? TallyFlags.ResetInHandler : TallyFlags.None);
         var (state, scope) = (path.State, path.Explorer.Options.Counter!);
-        var empty = state
-            .Heap.Keys.Where(list => state.Facts.Is(state[list][Field.Count], 0))
-            .Select(list => scope.CollectionOf(state, list));
-        if (isReset && !scope.Collections.Values.Except(empty).Any())
+        if (isReset && !scope.Collections.Values.Except(EmptyCollections(path)).Any())
             flags |= TallyFlags.ResetWhileEmpty;
         var earlier = state.Tally.Flags & ~(TallyFlags.ResetWhileEmpty | TallyFlags.CountedSinceReset);
         state.Tally = state.Tally with { Flags = earlier | flags, Reset = isReset ? path.Site : null };
@@ -82,11 +99,16 @@ internal abstract class CounterWatch : Check
         if (value == old && !isRestored)
             return;
         // '_bytes -= Math.Min(_bytes, size)' gives zero on one path, and is no reset.
-        var isReset = value.Equals(Value.Zero) && !StoresResultOf(OpCode.Subtract, state.Frame);
+        var isReset =
+            value.Equals(Value.Zero) && !StoresResultOf(OpCode.Subtract, state.Frame) && !IsClamped(path, old);
         if (!isRestored && old is not null && old.Terms.All(value.Terms.Contains))
             Count(path, value.Minus(old));
         else
+        {
             Recount(path, isReset);
+            if (!value.Equals(Value.Zero))
+                OnNewValue(path, value);
+        }
 
         // The value of the counter does not matter, and a comparison with a limit goes both ways.
         state.Set(
@@ -96,9 +118,37 @@ internal abstract class CounterWatch : Check
         );
     }
 
+    /// <summary>The path has found that the counter would fall below zero, as in <c>Math.Max(0, _bytes - size)</c>. A right counter never does.</summary>
+    private static bool IsClamped(PathRun path, Value? old) =>
+        old is Symbol counter
+        && path.Facts.All.Keys.Any(tested =>
+        {
+            var rest = tested.Times(Array.Find(tested.Terms, term => term.Symbol == counter).Factor);
+            var highest = path.Facts.RangeOf(rest).Max;
+
+            // The fact leaves out the constant part of a size.
+            var subtractsSize = rest.Terms.Any(term => term.Factor < 0 && term.Symbol.Inputs.Any(IsOfElement));
+            return rest.Equals(counter) ? highest < 0 : subtractsSize && highest < path.Facts.RangeOf(counter).Max;
+
+            bool IsOfElement(Symbol size) => path.Explorer.Options.Counter!.EntryAround(path.State, size) is not null;
+        });
+
     private static bool StoresResultOf(OpCode operation, Frame frame) =>
         frame.Instruction.Args is [_, var stored]
         && frame.Function.Registers.Sources(stored).Any(source => source.Op == operation);
+
+    /// <summary>A slot that the path has not read may be full, unless its object is new.</summary>
+    private void ReplaceInSlot(PathRun path, Store store, Field slot)
+    {
+        var state = path.State;
+        var isNew = state[store.Holder].Unread == Unread.Default;
+        var old = store.Old
+            ?? (isNew ? Value.Null : new Symbol(SymbolSource.Input, slot.Type) { Parent = store.Holder, Field = slot });
+        if (!state.IsNull(old))
+            OnElement(path, new(slot, EntryFor(state, old), ChangeKind.Removed, path.Site));
+        if (!state.IsNull(store.New!))
+            OnElement(path, new(slot, EntryFor(state, store.New!), ChangeKind.Inserted, path.Site));
+    }
 
     private void ReplaceCollection(PathRun path, Store store, IEnumerable<Field> emptied)
     {

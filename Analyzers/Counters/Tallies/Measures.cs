@@ -10,6 +10,9 @@ internal sealed class Measure(Dictionary<Field, SizeFormula> sizes)
     public SizeFormula? SizeIn(Field collection) => sizes.TryGetValue(collection, out var size) ? size : null;
 
     public Measure With(Field collection, SizeFormula size) => new(new(sizes) { [collection] = size });
+
+    public Measure Without(IEnumerable<Field> collections) =>
+        new(sizes.Keys.Except(collections).ToDictionary(field => field, field => sizes[field]));
 }
 
 /// <summary>Finds what a counter measures, from what its members do. Where they disagree, the insertions are right.</summary>

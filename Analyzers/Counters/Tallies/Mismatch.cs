@@ -19,6 +19,9 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     /// <summary>If only the counter changes: 1 if it grows, and -1 if it shrinks.</summary>
     public int Sign { get; init; }
 
+    /// <summary>How far the counter is off, if that is a constant.</summary>
+    public double? ConstantDrift { get; init; }
+
     /// <summary>It is a fault only if no caller does the rest, or knows more about the element.</summary>
     public bool DependsOnCallers { get; init; }
 

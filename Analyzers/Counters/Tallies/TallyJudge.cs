@@ -19,8 +19,14 @@ internal sealed class TallyJudge(
     private static readonly Reason s_mayKeepTotal = Remedy.ChangeBoth.For(
         "the size of the element may be zero, or that of the one which it replaces"
     );
+    private static readonly Reason s_mayKeepSize = Remedy.ShareSize.For(
+        "it is not known whether the element has the same size after its move"
+    );
     private static readonly Reason s_inFlight = Remedy.MoveCounter.For(
         "it counts bytes in flight, which are subtracted apart from their removal"
+    );
+    private static readonly Reason s_shared = Remedy.MeasureField.For(
+        "an element may be counted once for all references to it"
     );
 
     private readonly Tally _tally = path.State.Tally;
@@ -33,8 +39,16 @@ internal sealed class TallyJudge(
     public Mismatch? Mismatch(bool isInLoop)
     {
         var found = Compare(isInLoop);
-        return found?.Kind == MismatchKind.Fault && _tally.Doubt is { } doubt ? found.Undecided(doubt.Cause) : found;
+        var inSlot = found?.EmptyAtReset is null
+            ? Changes.Find(change => _scope.Slots.Contains(change.Collection))
+            : null;
+        var doubt = inSlot is null ? _tally.Doubt?.Cause : MayBeInUse(inSlot.Collection);
+        return found?.Kind == MismatchKind.Fault && doubt is not null ? found.Undecided(doubt) : found;
     }
+
+    /// <summary>A flag, or the order of the calls, may say that a slot is empty or that its element is subtracted already.</summary>
+    public static Reason MayBeInUse(Field slot) =>
+        Remedy.ClearField.For($"it is not known whether {slot.Words} has a counted element");
 
     private Mismatch? Compare(bool isInLoop)
     {
@@ -56,6 +70,8 @@ internal sealed class TallyJudge(
         // After '_heads[id] = new Version(bytes, older: _heads[id]);', one element stands for a chain of them.
         if (Changes.Find(StaysInSuccessor) is { } linked)
             return new(MismatchKind.Disagreement, linked.Site, path.Node, "an element keeps the one that it replaces");
+        if (Changes.Find(HasReferencesLeft) is { } shared)
+            return new(MismatchKind.Disagreement, shared.Site, path.Node, s_shared);
 
         // The measure that comes closest shows best what was meant. If an element was changed, the measure must be one
         // of its own collection: that of a mirror drifts too, and has no formula for the element.
@@ -65,7 +81,10 @@ internal sealed class TallyJudge(
             .OrderBy(index => !modified.Exists(change => measures[index].SizeIn(change.Collection) is not null))
             .ThenBy(index => drifts[index].Terms.Length)
             .First();
-        return OfDrift(drifts[best], measures[best], isInLoop);
+        return OfDrift(drifts[best], measures[best], isInLoop) with
+        {
+            ConstantDrift = drifts[best].IsConstant ? drifts[best].Offset : null,
+        };
     }
 
     private bool StaysInSuccessor(ElementChange removal) =>
@@ -74,6 +93,17 @@ internal sealed class TallyJudge(
             next.Kind == ChangeKind.Inserted
             && path.State.Contents(next.ElementIn(path.State)).Skip(1).Contains(removal.ElementIn(path.State))
         );
+
+    /// <summary>After <c>if (--item.Readers == 0) _bytes -= item.Size;</c>, the element may still be in another place.</summary>
+    private bool HasReferencesLeft(ElementChange change) =>
+        change.Kind == ChangeKind.Removed
+        && path.State.Contents(change.Entry!)
+            .SelectMany(part => path.State[part].Fields)
+            .Any(number =>
+                number is { Field.Member: not null, Value: { Terms: [var (old, _)], Offset: -1 } }
+                && old.Field == number.Field
+                && path.Facts.RangeOf(number.Value).Max > 0
+            );
 
     /// <summary>Under <c>if (_bytes == 0)</c>, the elements that leave have no size.</summary>
     private bool HasNothingToSubtract() =>
@@ -143,6 +173,8 @@ internal sealed class TallyJudge(
             );
 
         var first = measured.Find(change => change.Kind != ChangeKind.Refused);
+        if (culprit is not null && MayKeepSizeInMove(culprit, measure, drift))
+            return Unclear(culprit.Site, s_mayKeepSize) with { Change = culprit.Kind };
         if (_tally.Update is not { } update)
             return MayNeedNoUpdate(drift)
                 ? Unclear(first!.Site, s_mayKeepTotal) with
@@ -180,6 +212,18 @@ internal sealed class TallyJudge(
             ? new(MismatchKind.Disagreement, update, path.Node, "the insertions disagree about the size of an element")
             : Fault(culprit, measure);
     }
+
+    /// <summary>An element leaves with its stored cost, and its payload enters another collection with its length. The two may be equal.</summary>
+    private bool MayKeepSizeInMove(ElementChange removal, Measure measure, Value drift) =>
+        removal.Kind == ChangeKind.Removed
+        && drift.Terms is not []
+        && SignOf(drift.Terms) == 0
+        && Changes.Exists(next =>
+            next.Kind == ChangeKind.Inserted
+            && next.Collection != removal.Collection
+            && measure.SizeIn(next.Collection)?.For(path, next.Entry!) is { } entered
+            && drift.Terms.All(term => term.Factor > 0 || entered.Terms.Contains((term.Symbol, -term.Factor)))
+        );
 
     /// <summary>Whether the sizes that have entered and left may add up to nothing. A caller can choose an argument for which they do not.</summary>
     private bool MayNeedNoUpdate(Value drift)

@@ -16,6 +16,9 @@ internal sealed class WrongSizes
     /// <summary>The same for the removed elements.</summary>
     private readonly HashSet<Symbol> _removed = [];
 
+    /// <summary>The terms of the amounts by which the counter has changed.</summary>
+    private readonly HashSet<Symbol> _counted = [];
+
     /// <summary>What has gone into an encoder, with the type that came out.</summary>
     private readonly HashSet<(Symbol Input, IrType? Result)> _recoded = [];
 
@@ -24,6 +27,8 @@ internal sealed class WrongSizes
         if (kind is ChangeKind.Inserted or ChangeKind.Removed)
             (kind == ChangeKind.Inserted ? _inserted : _removed).UnionWith(sizes.SelectMany(SymbolsOf));
     }
+
+    public void NoteUpdate(Value amount) => _counted.UnionWith(SymbolsOf(amount));
 
     public bool IsOfRemovedElement(Symbol size) => _removed.Contains(size);
 
@@ -49,6 +54,7 @@ internal sealed class WrongSizes
                     other.Field == Field.Count && own.Exists(size => IsMadeFrom(size, other))
                 );
             return change.Kind == ChangeKind.Removed
+                && others.TrueForAll(other => _counted.Contains(other) || other.Root.IsParameter)
                 && own.TrueForAll(size => size.Doubt is null)
                 && (IsSizeOfNewcomer(change, others) || MixesInArgument(change, others));
         });

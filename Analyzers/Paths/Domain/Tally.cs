@@ -136,4 +136,7 @@ internal enum TallyFlags
 
     /// <summary>The counter has changed since it was set to zero.</summary>
     CountedSinceReset = 64,
+
+    /// <summary>A total was subtracted for a list that the path has taken out of its field, and still uses.</summary>
+    UsesSubtractedList = 128,
 }

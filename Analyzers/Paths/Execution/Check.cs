@@ -49,6 +49,9 @@ internal abstract class Check
     /// <summary>A value has taken the place of another in a field or collection.</summary>
     public virtual void OnStore(PathRun path, Store store) { }
 
+    /// <summary>A value goes into a list or an array whose elements are not tracked. It gets no <see cref="OnStore"/>.</summary>
+    public virtual void OnUntrackedStore(PathRun path, Store store) { }
+
     /// <summary>Something has happened to an element of a collection that a counter measures.</summary>
     public virtual void OnElement(PathRun path, ElementChange change) { }
 

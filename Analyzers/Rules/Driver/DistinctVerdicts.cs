@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
@@ -71,7 +72,10 @@ internal static class DistinctVerdicts
     /// <summary>A rule about a copy says more than one about the counter, so only that is shown for a member that breaks both.</summary>
     private static bool IsNamedByOtherRule(FoundVerdict found, List<FoundVerdict> all)
     {
-        if (found.Verdict is not { Kind: FindingKind.CounterMismatch, Site: SourceSite site })
+        var isMismatch =
+            found.Verdict.Kind == FindingKind.CounterMismatch
+            || found.Verdict.Doubt?.Cause == MismatchFilter.NeverSubtracted;
+        if (!isMismatch || found.Verdict.Site is not SourceSite site)
             return false;
         var caller = found.Verdict.Caller is IMethodSymbol method ? EntryBuilder.SiteOf(method) : site;
         return all.Exists(other => Names(other.Verdict, MemberOf(site)) || Names(other.Verdict, MemberOf(caller)));

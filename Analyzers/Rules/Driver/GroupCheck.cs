@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Counters.Entries;
 using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Checks;
 using MemTrace.Analyzers.Paths.Domain;
@@ -42,6 +43,8 @@ internal sealed class GroupCheck
 
     /// <summary>The verdicts, of which some may say the same.</summary>
     public List<FoundVerdict> Verdicts { get; } = [];
+
+    private LentEntries LentEntries => field ??= new(Counters, Context);
 
     /// <summary>
     /// Whether the check of a counter has already decided a question: what becomes of elements that owe only their number, or what a
@@ -108,6 +111,9 @@ internal sealed class GroupCheck
 
     private void CheckCounters(INamedTypeSymbol type)
     {
+        Collect(type, null, SourceSite.Of(type)!, () =>
+            LentEntries.Check(type).Concat(DroppedOwners.Check(type, Context))
+        );
         foreach (var counter in CountingTypes.CountersOf(type, Context))
         {
             Collect(type, null, SourceSite.Of(type)!, () =>

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Counters.Entries;
+using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
@@ -63,7 +65,21 @@ internal sealed class InferenceFootprint
                 .Files.Select(file => file.Model.SyntaxTree)
                 .Any(tree => footprint._read.Contains(tree) || Candidates.Seeds(tree, context).Any())
             && footprint.StillHolds(context, settings)
-            && !footprint.MayHaveOwner(group, context);
+            && !footprint.MayHaveOwner(group, context)
+            && !MayChangeCount(group, context);
+    }
+
+    /// <summary>The check of a counter needs no copy, so the inference may not have read its files.</summary>
+    private static bool MayChangeCount(FileGroup group, LoweringContext context)
+    {
+        var entries = new LentEntries(new(context), context);
+        return Candidates
+            .Types(group, context)
+            .Any(type =>
+                CountingTypes.CountersOf(type, context).Any()
+                || entries.BorrowersIn(type).Any()
+                || DroppedOwners.CollectionsOf(type, context).Any()
+            );
     }
 
     private bool StillHolds(LoweringContext context, IEnumerable<object> settings) =>

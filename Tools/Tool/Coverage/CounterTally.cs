@@ -25,8 +25,12 @@ internal sealed class CounterTally(SkippedCode skipped)
             var declared = type.GetMembers()
                 .Where(member => member is IPropertySymbol or IFieldSymbol { AssociatedSymbol: null });
             var counters = declared.Union(CountingTypes.CountersOf(type, context), SymbolEqualityComparer.Default);
-            foreach (var member in counters.Where(member => context.Contracts.For(member).Counts))
-                Check(type, member, forCounters);
+            foreach (var member in counters)
+            {
+                var number = CounterHelper.In(member, context)?.Counter.Member as ISymbol ?? member;
+                if (context.Contracts.For(number).Counts)
+                    Check(type, member, number, forCounters);
+            }
         }
     }
 
@@ -34,10 +38,11 @@ internal sealed class CounterTally(SkippedCode skipped)
     public List<Place> Places(List<Diagnostic> shown) =>
         [.. _counters.Select(pair => PlaceOf(pair.Key, pair.Value, shown))];
 
-    private void Check(INamedTypeSymbol type, ISymbol member, LoweringContext context)
+    /// <summary>The member is the number itself, or has the helper object around it.</summary>
+    private void Check(INamedTypeSymbol type, ISymbol member, ISymbol number, LoweringContext context)
     {
-        if (!_counters.TryGetValue(member.OriginalDefinition, out var counter))
-            _counters[member.OriginalDefinition] = counter = new(SourceSite.Of(member) ?? SourceSite.Of(type)!);
+        if (!_counters.TryGetValue(number.OriginalDefinition, out var counter))
+            _counters[number.OriginalDefinition] = counter = new(SourceSite.Of(number) ?? SourceSite.Of(type)!);
 
         var verdicts = new List<Verdict>();
         var failure = Failures.Catch(SourceSite.Of(type)!, () =>

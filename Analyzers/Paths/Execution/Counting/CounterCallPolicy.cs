@@ -13,16 +13,19 @@ internal static class CounterCallPolicy
     {
         if (callee.Kind is not (CalleeKind.Helper or CalleeKind.Source) || IsVirtualSize(path, callee, arguments))
             return Treatment.Unknown;
+        if (scope.UpdatesInnerCounter(callee))
+            return Treatment.Run;
 
         // What a class does to the collection inside it is known only from its code.
         var getsHolder = arguments.Any(argument => scope.NestingIn(path.State, argument) is not null);
         if (getsHolder && callee.Body?.Code.Length <= MaxLength)
             return Treatment.Run;
 
-        // A method of an element may change its size.
+        // A method of an element may change its size, or release a reference to it.
         var isOfElement =
             callee.Has(CalleeTraits.Instance)
-            && arguments is [Symbol receiver, _, ..]
+            && arguments is [Symbol receiver, ..]
+            && (arguments.Length > 1 || path.Instruction.Type?.Has(TypeTraits.Boolean) == true)
             && scope.EntryAround(path.State, receiver) is not null;
         if (isOfElement && callee.IsSmall && callee.Body!.Code.Any(instruction => instruction.Op == OpCode.Store))
             return Treatment.Run;

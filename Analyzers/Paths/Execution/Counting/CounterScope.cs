@@ -12,6 +12,15 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
 
     public List<CountedNesting> Nestings { get; init; } = [];
 
+    /// <summary>The <c>[CountsMemory]</c> number inside the object of <see cref="Counter"/>, if that is a helper which only counts.</summary>
+    public Field? InnerCounter { get; init; }
+
+    /// <summary>Whether a callee is a member of that helper, and changes its number.</summary>
+    public Func<Callee, bool> UpdatesInnerCounter { get; init; } = _ => false;
+
+    /// <summary>The fields that hold one element or none, such as the one that is being sent. A store replaces that element.</summary>
+    public List<Field> Slots { get; init; } = [];
+
     /// <summary>Other calls may insert into a collection while a member awaits.</summary>
     public Func<Field, bool> IsShared { get; init; } = _ => false;
 
@@ -112,6 +121,15 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
                 && call.Callee.Body is { } body
                 && CallTree.Contains(body, use => use.Data == Counter, inner => inner.IsFollowable)
             );
+    }
+
+    /// <summary>Whether a store changes the number that is followed. A constructor may have just created the helper.</summary>
+    public bool IsUpdate(State state, Store store)
+    {
+        if (InnerCounter is null)
+            return store.Field == Counter && Counter.IsCounter;
+        return store.Field?.Id == InnerCounter.Id
+            && (store.Holder.Field == Counter || state.Heap.Values.Any(owner => owner[Counter] == store.Holder));
     }
 
     public bool IsNested(Field collection) => Nestings.Exists(nesting => nesting.Inner == collection);

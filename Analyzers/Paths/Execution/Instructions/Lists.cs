@@ -115,6 +115,7 @@ internal static class Lists
         )
         {
             var doubt = path.DoubtHere(Remedy.TakeElement.For("the element at this index is not tracked"));
+            CountedCollections.NoteUntrackedStore(path, list, value);
             var isBorrow = Borrows.LendersIn(state, value).Count > 0;
             if (!isBorrow)
                 Escapes.Escape(path, [value], doubt with { Keeper = list.DeclaredField });
@@ -151,6 +152,7 @@ internal static class Lists
             state.HasChangedOwner |= list.OwnerField is not null;
             CountedCollections.NoteSampledChange(path, new(list, null, null, value));
             CountedCollections.NoteLength(path, list, length.Plus(-1));
+            CountedCollections.NoteUntrackedStore(path, list, value);
         }
         else
         {

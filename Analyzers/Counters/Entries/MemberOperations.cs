@@ -1,0 +1,81 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Models;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Counters.Entries;
+
+/// <summary>Reads the operations of a member, without paths.</summary>
+internal static class MemberOperations
+{
+    /// <summary>Empty if the method has no body in this project.</summary>
+    public static IEnumerable<IOperation> Of(IMethodSymbol method, LoweringContext context) =>
+        context.Callees.DeclarationOf(method) is { } code ? In(code, context) : [];
+
+    public static IEnumerable<IOperation> In(SyntaxNode code, LoweringContext context) =>
+        context.ModelOf(code.SyntaxTree).GetOperation(code, context.Cancellation).DescendantsAndSelf();
+
+    /// <summary>The field, property or method that an operation uses. A parameter of a primary constructor is a field too.</summary>
+    public static ISymbol? MemberOf(IOperation? operation) =>
+        operation switch
+        {
+            IMemberReferenceOperation use => use.Member.OriginalDefinition,
+            IInvocationOperation call => call.TargetMethod.Definition(),
+            IParameterReferenceOperation
+            {
+                Parameter: { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } } captured
+            } => captured.OriginalDefinition,
+            _ => null,
+        };
+
+    /// <summary>Whether a row of the library models names the called method.</summary>
+    public static bool HasTag(IInvocationOperation call, string tag) =>
+        call.TargetMethod.IsLibrary()
+        && ModelTable.Shipped.HasTag(tag, call.TargetMethod.ContainingType.Name, call.TargetMethod.Name);
+
+    /// <summary>What a local is set to anywhere in its member. A collection stands for its elements, and a call for its <c>out</c> values.</summary>
+    public static IEnumerable<IOperation> ValuesOf(ILocalReferenceOperation use)
+    {
+        return Ancestors(use).Last().Descendants().Select(ValueSetBy).OfType<IOperation>();
+
+        IOperation? ValueSetBy(IOperation step) =>
+            step switch
+            {
+                IVariableDeclaratorOperation declared when IsLocal(declared.Symbol) => declared.Initializer?.Value
+                    ?? (declared.Parent as IForEachLoopOperation)?.Collection,
+                IAssignmentOperation assignment when Names(assignment.Target) => assignment.Value,
+                IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } argument
+                    when Names(argument.Value) => argument.Parent,
+                IDeclarationPatternOperation pattern when IsLocal(pattern.DeclaredSymbol) => TestedBy(pattern),
+                IRecursivePatternOperation pattern when IsLocal(pattern.DeclaredSymbol) => TestedBy(pattern),
+                _ => null,
+            };
+
+        bool Names(IOperation target) =>
+            target is IDeclarationExpressionOperation or ITupleOperation
+                ? target.ChildOperations.Any(Names)
+                : IsLocal((target as ILocalReferenceOperation)?.Local);
+
+        bool IsLocal(ISymbol? symbol) => SymbolFacts.Same(symbol, use.Local);
+    }
+
+    /// <summary>The <c>entry</c> of <c>entry?.Parts</c>.</summary>
+    public static IOperation ReceiverOf(IConditionalAccessInstanceOperation use) =>
+        Ancestors(use)
+            .OfType<IConditionalAccessOperation>()
+            .First(access => access.WhenNotNull.DescendantsAndSelf().Contains(use))
+            .Operation;
+
+    /// <summary>The value in front of the <c>is</c> or <c>switch</c> around a pattern.</summary>
+    private static IOperation? TestedBy(IPatternOperation pattern) =>
+        Ancestors(pattern)
+            .FirstOrDefault(test => test is IIsPatternOperation or ISwitchOperation or ISwitchExpressionOperation)
+            ?.ChildOperations.First();
+
+    private static IEnumerable<IOperation> Ancestors(IOperation operation)
+    {
+        for (var outer = operation; outer is not null; outer = outer.Parent)
+            yield return outer;
+    }
+}
