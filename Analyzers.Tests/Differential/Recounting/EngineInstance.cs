@@ -15,7 +15,6 @@ internal sealed class EngineInstance
         """;
 
     private readonly FieldInfo _defaultTrace;
-    private readonly FieldInfo[] _counters;
 
     public EngineInstance(Assembly assembly, Random random)
     {
@@ -27,16 +26,6 @@ internal sealed class EngineInstance
         ConstructorInfo constructor = assembly.GetType("Engine")!.GetConstructors().Single();
         Services = [.. constructor.GetParameters().Select(parameter => Create(parameter.ParameterType))];
         Engine = constructor.Invoke(Services);
-        _counters =
-        [
-            .. Engine
-                .GetType()
-                .GetFields(BufferWalk.Members)
-                .Where(field =>
-                    field.IsDefined(typeof(CountsMemoryAttribute))
-                    && field.Name.Contains("Bytes", StringComparison.Ordinal)
-                ),
-        ];
     }
 
     public object Engine { get; }
@@ -45,14 +34,14 @@ internal sealed class EngineInstance
 
     public object[] Services { get; }
 
-    /// <summary>What the program's readers see: its own total, and the default trace.</summary>
+    /// <summary>What the program's readers see: its own total, and the default trace. A counter without a reader is no count.</summary>
     public long ReadCount()
     {
         var trace = (MemoryTrace?)_defaultTrace.GetValue(null);
         foreach (MemoryTrace root in Services.Append(trace).OfType<MemoryTrace>())
             root.Measure();
         long own = (long?)Engine.GetType().GetProperty("Bytes")?.GetValue(Engine) ?? 0;
-        return own + (trace?.TotalBytes ?? _counters.Sum(counter => (long)counter.GetValue(Engine)!));
+        return own + (trace?.TotalBytes ?? 0);
     }
 
     public bool HasNegativeAccount() =>
