@@ -1,12 +1,12 @@
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool;
-using MemTrace.Tool.Checking;
 using MemTrace.Tool.Fixing;
 using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Differential.Recounting;
 
-/// <summary>What <c>memtrace check</c> and <c>memtrace fix</c> make of one file. Requests for an attribute are no warnings here.</summary>
+/// <summary>What a build and <c>memtrace fix</c> make of one file. Requests for an attribute are no warnings here.</summary>
 /// <param name="Warnings">The rules of the warnings before the fixes.</param>
 /// <param name="IsUndecided">Whether there was an MT5001 before the fixes.</param>
 /// <param name="FixedSource">Null if no fix was applied.</param>
@@ -22,6 +22,28 @@ internal sealed record ToolVerdict(
 {
     public static async Task<ToolVerdict> OfAsync(string source)
     {
+        var findings = await AllAnalyzers.RunAsync(TestCompilation.Create(source).Compilation, new([]));
+        string[] warnings =
+        [
+            .. findings
+                .Where(finding => finding.DefaultSeverity == DiagnosticSeverity.Warning)
+                .Select(finding => finding.Id)
+                .Distinct(),
+        ];
+        var verdict = new ToolVerdict(
+            [.. warnings.Where(IsFault).Order()],
+            findings.Any(finding => finding.Id == "MT5001"),
+            FixedSource: null,
+            HasWarningsLeft: false,
+            string.Join('\n', findings)
+        );
+        return warnings is [] ? verdict : await verdict.WithFixesAsync(source);
+    }
+
+    private static bool IsFault(string rule) => rule is not ("MT3001" or "MT3005");
+
+    private async Task<ToolVerdict> WithFixesAsync(string source)
+    {
         using var solution = new TestSolution();
         await File.WriteAllTextAsync(solution.PathOf("Engine"), source);
         solution.Load("Engine", [], hasPackage: false);
@@ -29,33 +51,21 @@ internal sealed record ToolVerdict(
             .DocumentOf("Engine")
             .Project.WithMetadataReferences(TestCompilation.Library.References)
             .WithAnalyzerReferences([]);
-        SolutionProject[] projects = [new(target.FilePath!) { Targets = [target] }];
-        var settings = new AddedSettings(checksPools: false, []);
-        var terminal = new Terminal(TextWriter.Null, TextWriter.Null);
-
-        FixResult result = await new SolutionFix(settings, terminal).RunAsync(solution.Folder, projects);
-        FileEdit? edit = result.Files.SingleOrDefault();
-        SolutionResult before = edit is null
-            ? result.Check
-            : await new SolutionCheck(settings, terminal).RunAsync(solution.Folder, projects);
-        Assert.True(before.IsComplete && result.Check.IsComplete, $"The check has failed for:\n{source}");
-
-        var findings = before.Shown(listsUndecided: true);
-        string?[] report =
-        [
-            .. findings.Select(finding => $"{finding.Rule.Id} at line {finding.Place?.Line}: {finding.Message}"),
-            edit?.DiffFrom(solution.Folder),
-            .. result.Left.Select(left => $"{left.Warning.Rule.Id} is left: {left.Reason}"),
-        ];
-        return new(
-            [.. findings.Where(IsFault).Select(finding => finding.Rule.Id).Distinct().Order()],
-            findings.Exists(finding => finding.IsUndecided),
-            edit?.After.ToString(),
-            result.Left.Any(left => IsFault(left.Warning)),
-            string.Join('\n', report)
+        var command = new SolutionFix(
+            new AddedSettings(checksPools: false, []),
+            new Terminal(TextWriter.Null, TextWriter.Null)
         );
-    }
 
-    private static bool IsFault(Finding finding) =>
-        finding is { IsWarningOrError: true, Rule.Id: not ("MT3001" or "MT3005") };
+        FixResult result = await command.RunAsync(solution.Folder, [new(target.FilePath!) { Targets = [target] }]);
+
+        Assert.True(result.Check.IsComplete, $"The check has failed for:\n{source}");
+        FileEdit? edit = result.Files.SingleOrDefault();
+        var refusals = result.Left.Select(left => $"{left.Warning.Rule.Id} is left: {left.Reason}");
+        return this with
+        {
+            FixedSource = edit?.After.ToString(),
+            HasWarningsLeft = result.Left.Any(left => IsFault(left.Warning.Rule.Id)),
+            Report = string.Join('\n', [Report, edit?.DiffFrom(solution.Folder), .. refusals]),
+        };
+    }
 }
