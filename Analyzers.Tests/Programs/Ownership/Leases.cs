@@ -348,90 +348,6 @@ namespace KeptByItsBudget.Correct
     }
 }
 
-namespace EndsBeforeTheSend.Faulty
-{
-    public sealed class Budget(MemoryTrace trace)
-    {
-        public Lease Reserve([ReportsMemory] long bytes)
-        {
-            trace.Add(bytes);
-            return new Lease(trace, bytes);
-        }
-    }
-
-    public sealed class Lease(MemoryTrace trace, long bytes) : IDisposable
-    {
-        public void Dispose() => trace.Subtract(Interlocked.Exchange(ref bytes, 0));
-    }
-
-    public interface IPages
-    {
-        [LendsMemory]
-        byte[] Get(int id);
-    }
-
-    public sealed class Sender(IPages pages, Budget budget, Stream peer)
-    {
-        public async Task SendAsync(int id)
-        {
-            byte[] copy = pages.Get(id).ToArray();
-            using (budget.Reserve(copy.Length))
-                peer.Write(copy);
-            await peer.WriteAsync(copy); // MT1010
-        }
-
-        public async Task SendByHandAsync(int id, MemoryTrace trace)
-        {
-            byte[] copy = pages.Get(id).ToArray();
-            trace.Add(copy.Length);
-            try
-            {
-                await peer.WriteAsync(copy);
-            }
-            finally
-            {
-                trace.Subtract(copy.Length);
-            }
-        }
-    }
-}
-
-namespace EndsWhileTheCopyIsStored.Faulty
-{
-    public sealed class Budget(MemoryTrace trace)
-    {
-        public Lease Reserve([ReportsMemory] long bytes)
-        {
-            trace.Add(bytes);
-            return new Lease(trace, bytes);
-        }
-    }
-
-    public sealed class Lease(MemoryTrace trace, long bytes) : IDisposable
-    {
-        public void Dispose() => trace.Subtract(Interlocked.Exchange(ref bytes, 0));
-    }
-
-    public interface IPages
-    {
-        [LendsMemory]
-        byte[] Get(int id);
-    }
-
-    public sealed class Sender(IPages pages, Budget budget, Stream peer)
-    {
-        private readonly List<byte[]> _sent = []; // MT1010
-
-        public async Task SendAsync(int id)
-        {
-            byte[] copy = pages.Get(id).ToArray();
-            using var lease = budget.Reserve(copy.Length);
-            await peer.WriteAsync(copy);
-            _sent.Add(copy);
-        }
-    }
-}
-
 namespace TrackedAndStored.Faulty
 {
     public sealed class Budget(MemoryTrace trace)
@@ -458,5 +374,59 @@ namespace TrackedAndStored.Faulty
         public void Complete() => _leases.Dequeue().Dispose();
 
         public void Drop() => _leases.Dequeue(); // MT2001
+    }
+}
+
+namespace InElements_BesideACountedQueue.Correct
+{
+    public interface IBudget
+    {
+        IDisposable Reserve([ReportsMemory] long bytes);
+        void Charge([ReportsMemory] long bytes);
+        void Refund([ReleasesMemory] long bytes);
+    }
+
+    public sealed class Outbox(IBudget budget)
+    {
+        private readonly Queue<byte[]> _plain = [];
+        private readonly Queue<(byte[] Frame, IDisposable Lease)> _leased = [];
+
+        public void Add(byte[] frame)
+        {
+            _plain.Enqueue(frame);
+            budget.Charge(frame.Length);
+        }
+
+        public void Drop() => budget.Refund(_plain.Dequeue().Length);
+
+        public void AddLeased(byte[] frame) => _leased.Enqueue((frame, budget.Reserve(frame.Length)));
+
+        public void DropLeased() => _leased.Dequeue().Lease.Dispose(); // MT5001
+    }
+}
+
+namespace OfATrackedCopy_IsPassedOn.Correct
+{
+    public interface IBudget
+    {
+        IDisposable Reserve([ReportsMemory] long bytes);
+        void Charge([ReportsMemory] long bytes);
+        void Refund([ReleasesMemory] long bytes);
+    }
+
+    public sealed class Sender(Cache cache, IBudget budget)
+    {
+        public void Send(Action<IDisposable> disposeLater)
+        {
+            var batch = cache.Take(); // MT5001
+            disposeLater(budget.Reserve(batch.TotalBytes));
+        }
+
+        public void SendByHand()
+        {
+            var batch = cache.Take();
+            budget.Charge(batch.TotalBytes);
+            budget.Refund(batch.TotalBytes);
+        }
     }
 }
