@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Finds the chains that may bring no payload, or very little, to their holder.</summary>
 internal sealed class FlowDoubts(FlowGraph graph, PassedFields passed)
 {
+    public RecycledBuffers Recycled { get; } = new(graph);
+
     public static bool MayLoseRace(Chain chain) =>
         chain.Arrival is { Kind: HolderKind.Task, Step.Edge.IsPossible: true };
 
