@@ -1,24 +1,22 @@
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Applies <see cref="ExcuseList.OfSampledFields"/> to the final verdicts. The paths know no watch or gauge, so these overrule them.</summary>
-internal sealed class SampledStores(StoreChecks checks, IEnumerable<Chain> chains)
+internal sealed class SampledStores(StoreChecks checks, PassedFields passed, IEnumerable<Chain> chains)
 {
     private readonly List<Excuse> _excuses = new ExcuseList(checks).OfSampledFields;
 
     /// <summary>One verdict stands for all chains with the same ends. They can lead to several parts of an element, and a sample needs each.</summary>
-    private readonly ILookup<object, Chain> _parts = chains
-        .Where(chain => chain is { Arrival.Field: not null, Payload.IsMinor: false })
-        .ToLookup(EndsOf);
+    private readonly ILookup<ChainEnds, Chain> _parts = chains
+        .Where(chain => chain is { Arrival.Field: not null, Payload.IsMinor: false } && passed.HasPayloadAtStart(chain))
+        .ToLookup(chain => ChainEnds.Of(chain, passed));
 
     public (Chain, StoreVerdict) Revise((Chain Chain, StoreVerdict Verdict) store) =>
         store.Chain.Arrival.Field is null ? store : (store.Chain, Revise(store.Chain, store.Verdict));
 
-    private static object EndsOf(Chain chain) => (chain.Arrival.Field, chain.Links[0].Syntax, chain.Store.Syntax);
-
     private StoreVerdict Revise(Chain store, StoreVerdict verdict)
     {
         var isOpen = verdict.State > HolderState.Counted;
-        var parts = verdict.State == HolderState.Uncounted ? _parts[EndsOf(store)] : [store];
+        var parts = verdict.State == HolderState.Uncounted ? _parts[ChainEnds.Of(store, passed)] : [store];
         return parts.Select(Judge).OrderBy(sampled => sampled?.State ?? HolderState.Uncounted).LastOrDefault() switch
         {
             { } sampled when isOpen => sampled with { OverrulesPaths = true },
