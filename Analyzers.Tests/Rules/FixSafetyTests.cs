@@ -137,6 +137,66 @@ public sealed class FixSafetyTests
         );
     }
 
+    [Fact]
+    public async Task SecondCopyThatBecomesUndecided_IsCountedToo()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            """
+            public static class C
+            {
+                [LendsMemory(GrowingOnly = true)]
+                public static byte[] Get() => new byte[100];
+
+                public static async Task Send(MemoryTrace trace, Stream peer)
+                {
+                    var plain = Get().ToArray();
+                    var packed = plain.ToArray();
+                    await peer.WriteAsync(plain);
+                    await peer.WriteAsync(packed);
+                }
+            }
+            """,
+        ]);
+        await workspace.FormatAllAsync();
+        var trace = new MemoryTrace("test");
+
+        await (Task)(await workspace.LoadAsync()).GetType("C")!.GetMethod("Send")!.Invoke(null, [trace, Stream.Null])!;
+
+        Assert.Equal((200, 0), (trace.PeakBytes, trace.TotalBytes));
+    }
+
+    [Fact]
+    public async Task WrongSubtractionThatCannotBeCorrected_GetsNoSecondOne()
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            """
+            public class C
+            {
+                private readonly List<byte[]> _items = [];
+
+                [CountsMemory]
+                private long _bytes;
+
+                public void Add(byte[] frame)
+                {
+                    _items.Add(frame);
+                    _bytes += frame.Length;
+                }
+
+                public void Flush(Stream peer)
+                {
+                    var batch = _items.ToList();
+                    _items.Clear();
+                    try { peer.Flush(); }
+                    finally { _bytes -= batch.Count; }
+                }
+            }
+            """,
+        ]);
+
+        Assert.Contains("may subtract the same element", Assert.Single(await FixRefusals.OfAsync(workspace, "MT2008")));
+    }
+
     private static async Task AssertCountedDuringWritesAsync(FixWorkspace workspace)
     {
         await workspace.FormatAllAsync();

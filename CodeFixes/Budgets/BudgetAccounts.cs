@@ -3,6 +3,7 @@ using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Budgets;
 
@@ -47,7 +48,8 @@ internal static class BudgetAccounts
             .Budgets()
             .Where(budget => budget.Method.ContainingNamespace.ToDisplayString() != nameof(MemTrace))
             .FirstOrDefault(budget => Accounts.IsOfType(fault, budget.Trace, fault.Acquisition))
-            ?.Trace.Text;
+            ?.Trace.Text
+        ?? MeterOfClass(fault);
 
     /// <summary>In a class with a budget, only a person may choose a new counter.</summary>
     public static FixProposal OnlyWithoutBudget(Fault fault, FixProposal newCounter)
@@ -62,10 +64,29 @@ internal static class BudgetAccounts
                 .Any()
         )
             fault.Refuse(
-                $"the class does not show with which methods and arguments to charge and release '{budget}'. Count the bytes there by hand."
+                $"the fix cannot tell with which methods and arguments to charge and release '{budget}'. Count the bytes there by hand."
             );
         return newCounter with { NeedsReview = true };
     }
+
+    /// <summary>An object of the class that has a counter and no bytes of its own, so that it counts for those who call it.</summary>
+    private static string? MeterOfClass(Fault fault) =>
+        (
+            from call in fault.Type.DescendantNodes().OfType<InvocationExpressionSyntax>()
+            let receiver = TraceIdentities.ReceiverOf(call)
+            where
+                receiver is not (null or ThisExpressionSyntax)
+                && fault.TypeOf(receiver) is { } type
+                && IsMeter(fault, type)
+            select $"{receiver}"
+        ).FirstOrDefault();
+
+    private static bool IsMeter(Fault fault, ITypeSymbol type) =>
+        type.IsInSource()
+        && type.GetMembers().Any(member => Accounts.IsCounter(fault, member))
+        && type.GetMembers()
+            .OfType<IFieldSymbol>()
+            .All(part => part.Type.IsUnmanagedType || part.Type.Name is nameof(Object) or nameof(String) or "Lock");
 
     private static List<AmountCall> CallsOf(Fault fault, TraceName budget) =>
         AmountCall.AllIn(fault).FindAll(call => call.Budget == budget);

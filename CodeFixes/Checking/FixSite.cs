@@ -43,14 +43,14 @@ internal sealed class FixSite
     public FixCandidate? Candidate { get; private set; }
 
     /// <summary>Why the first candidate was rejected.</summary>
-    public string? Failure => Releases.Find(release => release.Finding is not null)?.Failure ?? _failure;
+    public string? Failure => FollowUps.Find(next => next.Finding is not null)?.Failure ?? _failure;
 
-    /// <summary>The missing releases that this site's report has revealed. They are part of its fix.</summary>
-    public List<FixSite> Releases { get; } = [];
+    /// <summary>The missing releases and further copies that this site's report has revealed. They are part of its fix.</summary>
+    public List<FixSite> FollowUps { get; } = [];
 
     public SyntaxNode Member => _source.MemberAt(Finding!.Location.SourceSpan.Start);
 
-    public bool IsFixed => Finding is null && Releases.TrueForAll(release => release.IsFixed);
+    public bool IsFixed => Finding is null && FollowUps.TrueForAll(next => next.IsFixed);
 
     public bool IsPartlyFixed => _steps > 0 && !IsFixed;
 

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
@@ -43,6 +45,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             pairing.UpdatesOf(change, change.Inserts).ToList() is not [{ Statement: { } old } update]
             || old.Contains(change.Node)
             || pairing.MayCountSomethingElse(update)
+            || IsOfOtherField(update, change)
         )
             return false;
         if (
@@ -63,7 +66,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>Corrects the amount that is subtracted for a removal. The wrong amount shows how the code names the element.</summary>
     public bool TryCorrect(CollectionChange change)
     {
-        if (pairing.UpdatesOf(change, adds: false).ToList() is not [var update])
+        if (pairing.UpdatesOf(change, adds: false).ToList() is not [var update] || IsOfOtherField(update, change))
             return false;
         var element = update
             .Amount.DescendantNodesAndSelf()
@@ -100,7 +103,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         if (!adds && !subtracts)
             return true;
 
-        edit.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts);
+        edit.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts, replaced);
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
         if (subtracts)
             account = _late.Defer(change, account, stem => NewName(stem, change), replaced);
@@ -119,8 +122,17 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             timing = AddTiming.BeforeAttempt;
         if (adds)
             updates.Add(timing);
+        var mayReset = change.Form == ChangeForm.Clear && account.DeferredTo is null && CountsNothingBut(change.Store);
+        if (
+            subtracts
+            && change.Form == ChangeForm.Clear
+            && !mayReset
+            && TypeShapes.SequenceElement(change.Store.HeldType()) is null
+        )
+            edit.Flaw ??=
+                $"the fix cannot enumerate what '{OneLine.Of(change.Node)}' removes. Remove the elements one by one.";
         if (subtracts)
-            updates.Subtract(mayReset: change.Form == ChangeForm.Clear && CountsNothingBut(change.Store));
+            updates.Subtract(mayReset);
         if (updates.Code.TryWrite(edit))
             return true;
 
@@ -140,6 +152,26 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         return update.Node.FirstAncestorOrSelf<FinallyClauseSyntax>()?.Contains(change.Node) != false
             && !barriers.Any(barrier => order.IsBetween(barrier, update.Node, change.Node));
     }
+
+    /// <summary>Whether a subtraction measures an element that the code has read from another field, and that the change does not name.</summary>
+    private bool IsOfOtherField(AccountUpdate update, CollectionChange change) =>
+        !update.Adds
+        && ElementSize.From(fault, change, update.Amount, update.Minus) is null
+        && change
+            .Store.ContainingType.GetMembers()
+            .OfType<IFieldSymbol>()
+            .Any(other =>
+                ElementSize.From(
+                    fault,
+                    change with
+                    {
+                        Store = other.AssociatedSymbol ?? other,
+                    },
+                    update.Amount,
+                    update.Minus
+                )
+                    is not null
+            );
 
     /// <summary>The <c>item.Length</c> of <c>batch.Sum(item =&gt; item.Length)</c>, or null.</summary>
     private ExpressionSyntax? SummandOf(ExpressionSyntax amount) =>

@@ -72,6 +72,9 @@ internal sealed class RemovedElement
             .Where(value => value is ArgumentListSyntax || (value.Parent as AssignmentExpressionSyntax)?.Right == value)
             .Select(value => value.Parent!);
 
+    /// <summary>Whether some code reads the element, or a batch that has it, after the removal.</summary>
+    public bool IsReadBy(SyntaxNode code) => _uses.Exists(code.Contains);
+
     /// <summary>A removal that does not give its element may follow a read of it, as in <c>var batch = _items.ToArray(); _items.Clear();</c></summary>
     private IEnumerable<ExpressionSyntax> Sources() =>
         _removal switch

@@ -109,11 +109,11 @@ internal static class ScopedCount
             .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
             .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newAccount))
             .OfType<SourceEdit>();
-        return edits.Select(WithProof).Concat(GatheredCount.Edits(fault));
+        return edits.Select(MarkIfWhole).Concat(GatheredCount.Edits(fault));
 
-        SourceEdit WithProof(SourceEdit edit)
+        SourceEdit MarkIfWhole(SourceEdit edit)
         {
-            edit.WritesWholeCount = edit.MeasuresAllBytes = fault.KindOfHolder == HolderKind.Await && updates.All is [];
+            edit.WritesWholeCount = fault.KindOfHolder == HolderKind.Await && updates.All is [];
             return edit;
         }
     }

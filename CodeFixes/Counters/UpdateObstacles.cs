@@ -11,8 +11,16 @@ namespace MemTrace.CodeFixes.Counters;
 /// <summary>Finds what makes a new update at one change unsafe, though <see cref="Pairing"/> misses one there.</summary>
 internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
 {
+    /// <summary>The code that adds to any account, or tries to.</summary>
+    private IEnumerable<SyntaxNode> Additions =>
+        fault
+            .Updates.Where(update => update.Adds)
+            .Select(update => update.Node)
+            .Concat(AmountCall.AllIn(fault).Where(call => call.Method.MayRefuse).Select(call => call.Node));
+
     /// <summary>The cause for a refusal to add or subtract at a change, or null.</summary>
-    public string? At(CollectionChange change, bool adds, bool subtracts)
+    /// <remarks><paramref name="replaced"/> is a subtraction that the same edit deletes.</remarks>
+    public string? At(CollectionChange change, bool adds, bool subtracts, SyntaxNode? replaced)
     {
         var account = SyntaxFactory.ParseToken(pairing.Account.Name.Text).ValueText;
         if (InactiveCode.Obstacle(Bodies.Member(change.Node), account, change.Store.Name, "await") is { } inactive)
@@ -21,9 +29,16 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             return $"'{OneLine.Of(unclear.Node)}' has several additions, so the size of an element is unclear. Add that size once.";
         if (adds && AttemptBefore(change) is { } attempt)
             return $"'{OneLine.Of(attempt.Node)}' may have counted the element, or refused it. Store it only where that call succeeds, or count it by hand.";
-        if (subtracts && pairing.Follows(change.Store) && UncountedTargetOf(change) is { } target)
+        if (!subtracts)
+            return null;
+
+        var element = new RemovedElement(fault, change);
+
+        if (pairing.Follows(change.Store) && UncountedTargetOf(change, element) is { } target)
             return $"the element moves to '{target.Name}', and must stay counted there. Subtract it by hand, on each path where it leaves the object.";
-        return null;
+        return SubtractionsFor(change, element).FirstOrDefault(update => update.Node != replaced) is { } old
+            ? $"'{OneLine.Of(old.Node)}' may subtract the same element. Correct the subtractions by hand, so that each path has one."
+            : null;
     }
 
     private bool HasSeveralAdditions(CollectionChange insertion) =>
@@ -46,24 +61,59 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
         );
     }
 
-    /// <summary>Another field that gets the removed element without an addition, here or in a method of the class, and that elements leave again.</summary>
-    private ISymbol? UncountedTargetOf(CollectionChange removal) =>
+    /// <summary>The subtractions on a path with the removal that belong to it, read its element, or get that element as an argument.</summary>
+    private IEnumerable<AccountUpdate> SubtractionsFor(CollectionChange removal, RemovedElement element)
+    {
+        var order = CodeOrder.Around(fault, removal.Node);
+        var paired = pairing
+            .UpdatesOf(removal, adds: false)
+            .Where(update =>
+                !removal.Inserts
+                && (order.IsBefore(update.Node, removal.Node) || order.IsBefore(removal.Node, update.Node))
+            );
+        return paired.Concat(
+            from update in fault.UpdatesOf(pairing.Account)
+            where !update.Adds && !UndoesAddition(update)
+            where element.IsReadBy(update.Amount) || element.Recipients.Any(call => Calls(call, update.Node))
+            select update
+        );
+
+        bool UndoesAddition(AccountUpdate update) =>
+            Additions.Any(addition => CodeOrder.Around(fault, update.Node).IsBefore(addition, update.Node));
+    }
+
+    /// <summary>Another field that gets the removed element without an addition, here or in a method of the class.</summary>
+    private ISymbol? UncountedTargetOf(CollectionChange removal, RemovedElement element) =>
         (
-            from recipient in new RemovedElement(fault, removal).Recipients.OfType<ExpressionSyntax>()
-            from insertion in fault.Changes
-            where insertion.Inserts && Runs(recipient, insertion) && !SymbolFacts.Same(insertion.Store, removal.Store)
-            where fault.ChangesOf(insertion.Store).Any(change => change.Removes)
+            from recipient in element.Recipients
+            from store in StoresBy(recipient)
+            where !SymbolFacts.Same(store.Field, removal.Store)
+            let order = CodeOrder.Around(fault, store.Code)
             where
-                !fault.Updates.Exists(update =>
-                    update.Adds && Bodies.Around(update.Node) == Bodies.Around(insertion.Node)
-                )
-            select insertion.Store
+                !Additions.Any(addition => order.IsBefore(addition, store.Code) || order.IsBefore(store.Code, addition))
+            select store.Field
         ).FirstOrDefault();
 
-    private bool Runs(ExpressionSyntax code, CollectionChange change) =>
-        change.Node.Contains(code)
-        || SymbolFacts.Same(
-            fault.SymbolOf(code),
-            fault.Source.Model.GetEnclosingSymbol(change.Node.SpanStart, fault.CancellationToken)
+    /// <summary>A collection that no element leaves is a log, and no stage of the counted elements.</summary>
+    private IEnumerable<(ISymbol Field, SyntaxNode Code)> StoresBy(SyntaxNode recipient)
+    {
+        if (
+            recipient is AssignmentExpressionSyntax { Parent: not InitializerExpressionSyntax } assignment
+            && fault.SymbolOf(assignment.Left) is (IFieldSymbol or IPropertySymbol { IsIndexer: false }) and var single
+        )
+            return [(single, assignment)];
+
+        return from insertion in fault.Changes
+            where insertion.Inserts && (insertion.Node.Contains(recipient) || Calls(recipient, insertion.Node))
+            where fault.ChangesOf(insertion.Store).Any(change => change.Removes)
+            select (insertion.Store, (SyntaxNode)insertion.Node);
+    }
+
+    /// <summary>Whether the first is a call of the function that has the second.</summary>
+    private bool Calls(SyntaxNode call, SyntaxNode code) =>
+        call is InvocationExpressionSyntax invocation
+        && SymbolFacts.Same(
+            fault.SymbolOf(invocation),
+            fault.Source.Model.GetEnclosingSymbol(code.SpanStart, fault.CancellationToken)
         );
 }

@@ -36,9 +36,6 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether the edit writes every update of its count. It is then right even where the analysis cannot follow it (MT5001).</summary>
     public bool WritesWholeCount { get; set; }
 
-    /// <summary>Whether the type of what it counts proves that the amount leaves out no buffer.</summary>
-    public bool MeasuresAllBytes { get; set; }
-
     /// <summary>Why the edit is wrong, though the check might pass it. It completes "This fix changes nothing, because".</summary>
     public string? Flaw { get; set; }
 

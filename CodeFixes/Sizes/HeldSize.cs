@@ -56,14 +56,6 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
         return new([copy with { IsReplaceable = isReplaceable }, .. terms[false].Where(term => !term.IsText)]);
     }
 
-    /// <summary>Whether an element can have no bytes beside these terms and a key that is a string.</summary>
-    public bool IsComplete(Fault fault, CollectionChange insertion)
-    {
-        var reader = new SizeTerms(fault);
-        var all = reader.Of(ElementSize.Value, insertion.ValueType);
-        return !MayDrift && !reader.HasOpaquePart && all.TrueForAll(term => Terms.Exists(own => own.Path == term.Path));
-    }
-
     private static List<SizeTerm> TermsOf(Fault fault, CollectionChange insertion)
     {
         var terms = new SizeTerms(fault);

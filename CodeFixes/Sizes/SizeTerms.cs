@@ -21,12 +21,8 @@ internal sealed class SizeTerms(Fault fault)
     private readonly Stack<ITypeSymbol> _enclosing = [];
     private int _objects;
 
-    /// <summary>Whether a type so far may keep bytes that no term shows, as an <c>object</c> or a delegate may.</summary>
-    public bool HasOpaquePart { get; private set; }
-
     public List<SizeTerm> Of(string path, ITypeSymbol type)
     {
-        HasOpaquePart |= !type.IsUnmanagedType && !PlainSizes.Has(type) && !ShowsItsFields(type);
         var mayBeNull = type.IsReferenceType && type.NullableAnnotation != NullableAnnotation.NotAnnotated;
         if (type.IsUnmanagedType || type.TypeKind is TypeKind.Delegate or TypeKind.TypeParameter)
             return [];
@@ -93,9 +89,6 @@ internal sealed class SizeTerms(Fault fault)
                 }
             );
     }
-
-    private static bool ShowsItsFields(ITypeSymbol type) =>
-        type.IsTupleType || (type.TypeKind is TypeKind.Class or TypeKind.Struct && type.IsInSource());
 
     private static bool IsImmutableArray(ITypeSymbol type) => type.Name == nameof(ImmutableArray);
 
