@@ -80,6 +80,26 @@ public sealed class FixSafetyTests
     }
 
     [Fact]
+    public async Task DoubtAboutTheCopiesOfAMember_DoesNotPreventTheFixOfACounter()
+    {
+        FixWorkspace workspace = await CountedAsync(
+            """
+            public void Skip(Blobs cache, int index)
+            {
+                _items.Dequeue();
+                if (index > 1 && index < 0)
+                    cache.Copy("key");
+            }
+            """
+        );
+
+        await workspace.FormatAllAsync();
+
+        Assert.Equal("MT5001", Assert.Single(await workspace.FindingsAsync()).Id);
+        Assert.Empty((await OwnCacheRun.OfAsync(workspace)).Miscounts);
+    }
+
+    [Fact]
     public async Task CounterWithAFindingThatHasNoFix_StaysAsItIs()
     {
         FixWorkspace workspace = await CountedAsync(
@@ -172,23 +192,36 @@ public sealed class FixSafetyTests
             """
             public class C
             {
-                private readonly List<byte[]> _items = [];
+                private readonly Dictionary<long, byte[]> _items = new();
 
                 [CountsMemory]
                 private long _bytes;
 
-                public void Add(byte[] frame)
+                public void Add(long id, byte[] frame)
                 {
-                    _items.Add(frame);
-                    _bytes += frame.Length;
+                    if (_items.TryAdd(id, frame))
+                        _bytes += frame.Length;
+                }
+
+                public void Clear()
+                {
+                    _bytes -= _items.Values.Sum(frame => (long)frame.Length);
+                    _items.Clear();
                 }
 
                 public void Flush(Stream peer)
                 {
-                    var batch = _items.ToList();
+                    var batch = _items.Values.ToList();
                     _items.Clear();
-                    try { peer.Flush(); }
-                    finally { _bytes -= batch.Count; }
+                    try
+                    {
+                        foreach (var frame in batch)
+                            peer.Write(frame);
+                    }
+                    finally
+                    {
+                        _bytes -= batch.Count;
+                    }
                 }
             }
             """,

@@ -65,6 +65,18 @@ internal sealed class FixSite
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
     public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old);
 
+    /// <summary>Whether an MT5001 may have taken the place of the finding, so that the warning is gone and the count is still wrong.</summary>
+    public bool MayBeHiddenBy(Diagnostic doubt)
+    {
+        if (Candidate!.Edit.WritesWholeCount)
+            return IsAboutSameHolder(doubt);
+
+        var namesCounter =
+            doubt.Properties.Contains(FindingProperties.Subject, nameof(SubjectKind.Counter))
+            && doubt.Properties.ContainsKey(FindingProperties.Local);
+        return namesCounter || CounterFindings.CounterOf(Finding!) is null;
+    }
+
     public bool IsAboutSameHolder(Diagnostic other) =>
         Finding!.Properties.TryGetValue(FindingProperties.Holder, out var holder)
         && other.Properties.Contains(FindingProperties.Holder, holder);
