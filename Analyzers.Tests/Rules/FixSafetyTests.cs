@@ -130,6 +130,26 @@ public sealed class FixSafetyTests
         Assert.StartsWith(cause, Assert.Single(await FixRefusals.OfAsync(await UncountedAsync(member), "MT1007")));
 
     [Fact]
+    public async Task ElementsThatMoveIntoAComputedTotal_GetNoSecondCount()
+    {
+        FixWorkspace workspace = await UncountedAsync(
+            """
+            private readonly List<byte[]> _sent = [];
+
+            [CountsMemory]
+            public long SentBytes => _sent.Sum(frame => frame.Length);
+
+            public void Send() => _sent.Add(_items.Dequeue());
+            """
+        );
+
+        Assert.StartsWith(
+            "'_sent' is measured on demand",
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+        );
+    }
+
+    [Fact]
     public async Task BufferThatAnElementGetsLater_IsTheCauseOfTheRefusal()
     {
         FixWorkspace workspace = await FixWorkspace.CreateAsync([

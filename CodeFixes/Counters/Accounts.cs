@@ -21,6 +21,7 @@ internal static class Accounts
         var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
         var counters = search
             .Counters()
+            .Where(counter => counter is not IPropertySymbol { SetMethod: null })
             .Select(counter => Counter(fault, fault.Source.ThisStyle.NameOf(counter), counter is IFieldSymbol));
         var traces = search
             .ForNumbers(copy)

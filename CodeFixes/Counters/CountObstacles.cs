@@ -27,6 +27,12 @@ internal static class CountObstacles
         if (LateBuffer(fault, stored, fields) is { } buffer)
             return $"'{OneLine.Of(buffer)}' may give an element of '{store}' another buffer after it was measured. Count that buffer by hand, where it is set and where the element leaves.";
 
+        if (fields.Find(field => Expressions.UsesOf(fault, field).Any(use => IsInTotal(fault, use))) is { } summed)
+            return $"'{summed.Name}' is measured on demand, and its elements would be counted twice. Measure all bytes of '{store}' in the same way.";
+
+        if (CountedSource(fault, fields) is { } source)
+            return $"an element that comes from '{source.Name}' is still counted, and would be counted twice. Subtract it by hand, where it leaves '{store}'.";
+
         // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
         if (
             pairing.HasLooseSubtraction
@@ -39,6 +45,38 @@ internal static class CountObstacles
             return $"an update of '{account}' beside a change of '{store}' is not computed from the element. Use the element's size there, or count it by hand.";
         return null;
     }
+
+    /// <summary>Whether a use of a field is in a <c>[CountsMemory]</c> getter, a gauge or a watch.</summary>
+    private static bool IsInTotal(Fault fault, ExpressionSyntax use) =>
+        use.Ancestors()
+            .Any(outer =>
+                outer switch
+                {
+                    PropertyDeclarationSyntax => fault.Source.Model.GetDeclaredSymbol(outer, fault.CancellationToken)
+                        is { } total
+                        && Accounts.IsCounter(fault, total),
+                    InvocationExpressionSyntax call => fault.SymbolOf(call)
+                        is { Name: "Gauge" or "Watch", ContainingNamespace.Name: nameof(MemTrace) },
+                    _ => false,
+                }
+            );
+
+    /// <summary>A counted field whose elements move to one of the fields, on a path without a subtraction.</summary>
+    private static ISymbol? CountedSource(Fault fault, List<ISymbol> fields) =>
+        (
+            from insertion in fields.SelectMany(fault.ChangesOf)
+            from removal in fault.Changes
+            where
+                insertion.Inserts && removal.Removes && !fields.Contains(removal.Store, SymbolEqualityComparer.Default)
+            let order = CodeOrder.Around(fault, insertion.Node)
+            where
+                order.IsBefore(removal.Node, insertion.Node)
+                && new RemovedElement(fault, removal).IsReadBy(insertion.Value!)
+            from updates in fault.Updates.GroupBy(update => update.Account.Name)
+            where new Pairing(fault, updates.First().Account).Follows(removal.Store)
+            where !updates.Any(update => !update.Adds && order.ShareAPath(update.Node, insertion.Node))
+            select removal.Store
+        ).FirstOrDefault();
 
     /// <summary>An assignment to a buffer of an element. One that only prepares the element for its insertion is harmless.</summary>
     private static ExpressionSyntax? LateBuffer(Fault fault, StoredCopy stored, List<ISymbol> fields) =>

@@ -67,10 +67,7 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
         var order = CodeOrder.Around(fault, removal.Node);
         var paired = pairing
             .UpdatesOf(removal, adds: false)
-            .Where(update =>
-                !removal.Inserts
-                && (order.IsBefore(update.Node, removal.Node) || order.IsBefore(removal.Node, update.Node))
-            );
+            .Where(update => !removal.Inserts && order.ShareAPath(update.Node, removal.Node));
         return paired.Concat(
             from update in fault.UpdatesOf(pairing.Account)
             where !update.Adds && !UndoesAddition(update)
@@ -89,8 +86,7 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             from store in StoresBy(recipient)
             where !SymbolFacts.Same(store.Field, removal.Store)
             let order = CodeOrder.Around(fault, store.Code)
-            where
-                !Additions.Any(addition => order.IsBefore(addition, store.Code) || order.IsBefore(store.Code, addition))
+            where !Additions.Any(addition => order.ShareAPath(addition, store.Code))
             select store.Field
         ).FirstOrDefault();
 

@@ -36,6 +36,9 @@ internal sealed class CodeOrder
     /// <summary>Whether some path runs one and then the other, in the same iteration of the loops around both.</summary>
     public bool IsBefore(SyntaxNode first, SyntaxNode second) => _flow.IsBefore(first, second);
 
+    /// <summary>The same, in either order.</summary>
+    public bool ShareAPath(SyntaxNode one, SyntaxNode other) => IsBefore(one, other) || IsBefore(other, one);
+
     /// <summary>Whether code can run between two places, whichever of those comes first.</summary>
     public bool IsBetween(SyntaxNode code, SyntaxNode one, SyntaxNode other) =>
         !one.Contains(code)
