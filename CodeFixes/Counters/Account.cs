@@ -1,9 +1,6 @@
-using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
-using Microsoft.CodeAnalysis;
 using static MemTrace.CodeFixes.Editing.NewStatement;
 
 namespace MemTrace.CodeFixes.Counters;
