@@ -642,3 +642,53 @@ namespace LoopSeparatesTheHalvesOfAMove.Correct
         }
     }
 }
+
+namespace MovedElementIsAddedAgain.Faulty
+{
+    public sealed class Sender(MemoryTrace trace)
+    {
+        private readonly List<byte[]> _ready = [];
+        private readonly Queue<byte[]> _sent = new();
+
+        public void Add(byte[] item)
+        {
+            _ready.Add(item);
+            trace.Add(item.Length);
+        }
+
+        public void Send()
+        {
+            var item = _ready[0];
+            _ready.RemoveAt(0);
+            _sent.Enqueue(item);
+            trace.Add(item.Length); // MT5001
+        }
+
+        public void Acknowledge() => trace.Subtract(_sent.Dequeue().Length);
+    }
+}
+
+namespace ElementIsSubtractedTwiceBesideAnotherAmount.Faulty
+{
+    public sealed class Sender(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _ready = new();
+
+        public void Add(byte[] item)
+        {
+            _ready.Enqueue(item);
+            trace.Add(item.Length);
+        }
+
+        public void Open(byte[] header) => trace.Add(header.Length);
+
+        public void Drop() => trace.Subtract(_ready.Dequeue().Length);
+
+        public void Finish()
+        {
+            var item = _ready.Dequeue();
+            trace.Subtract(item.Length);
+            trace.Subtract(item.Length); // MT5001
+        }
+    }
+}

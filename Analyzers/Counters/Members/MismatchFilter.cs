@@ -38,6 +38,7 @@ internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
                 Kind = MismatchKind.OtherAmount,
                 Reason = Mismatch.NoElement,
                 DependsOnCallers = false,
+                Suspicion = mismatch.Kind == MismatchKind.Fault ? mismatch.Reason : mismatch.Suspicion,
             }
             : mismatch;
 
@@ -60,7 +61,9 @@ internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
         var isAboutElement =
             mismatch is { Kind: MismatchKind.Unclear } and ({ HasUpdate: true } or { Change: not null });
         var isStraySubtraction =
-            mismatch is { Kind: MismatchKind.OtherAmount, Sign: < 0, DependsOnCallers: true, IsFromContent: false };
+            mismatch
+            is { Kind: MismatchKind.OtherAmount, Sign: < 0, DependsOnCallers: true, IsFromContent: false }
+                or { Kind: MismatchKind.OtherAmount, Sign: < 0, Suspicion: not null };
         var mayBeWrongSubtraction =
             mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true, Sign: 0, Change: ChangeKind.Removed };
         var mattersForTrace =

@@ -115,7 +115,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             var isSubtracted =
                 state.Tally.Update is not null && MaySubtractAll(path, state.Tally.Counted, change.Collection);
             if (isSubtracted)
-                SubtractAll(path, state.Tally.Counted, change);
+                NoteTotal(path, state.Tally.Counted, change);
             state.Tally = isSubtracted ? Balance(state.Tally) : state.Tally with { Clearing = change };
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
             return;
@@ -282,7 +282,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             && MaySubtractAll(path, amount, clearing.Collection)
         )
         {
-            SubtractAll(path, amount, clearing);
+            NoteTotal(path, amount, clearing);
             path.State.Tally = Balance(path.State.Tally) with { Clearing = null };
             // The list that was taken away is subtracted now, whatever becomes of it.
             if (clearing.Entry is { } list)
@@ -419,19 +419,18 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             measure.SizeIn(cleared) is null && !measure.Collections.Except(EmptyCollections(path)).Any()
         );
 
-    private void SubtractAll(PathRun path, Value amount, ElementChange clearing)
+    /// <summary>Notes what is in doubt about an amount that is taken for the size of all cleared elements.</summary>
+    private void NoteTotal(PathRun path, Value amount, ElementChange clearing)
     {
         if (clearing.Entry is { } list && IsStillHeld(path, [list]))
             path.State.Tally = path.State.Tally.With(TallyFlags.UsesSubtractedList);
 
         var holders = amount.Terms.SelectMany(term => term.Symbol.Inputs).SelectMany(input => input.Holders);
-        if (
-            holders.Any(item =>
-                item is { Field: null, Parent: { } copy }
-                && path.Explorer.Options.Counter!.CollectionOf(path.State, copy) is null
-                && item.Source != SymbolSource.Size
-            )
-        )
+        var isOfOtherSequence = holders.Any(item =>
+            item is { Field: null, Source: not SymbolSource.Size, Parent: { } copy }
+            && path.Explorer.Options.Counter!.CollectionOf(path.State, copy) is null
+        );
+        if (isOfOtherSequence)
             _subtractedUnseen.Add(clearing.Site);
 
         // The number of elements gives the total if all have one size. A mirror may have given it already.

@@ -16,6 +16,7 @@ internal sealed class TallyJudge(
     private static readonly Reason s_mayBeBack = Remedy.ChangeBoth.For(
         "this element is subtracted, and may be back in its collection or subtracted already"
     );
+    private static readonly Reason s_mayBeCounted = Remedy.ChangeBoth.For("this element may be counted already");
     private static readonly Reason s_mayKeepTotal = Remedy.ChangeBoth.For(
         "the size of the element may be zero, or that of the one which it replaces"
     );
@@ -271,6 +272,7 @@ internal sealed class TallyJudge(
 
         // The removal was matched already, or it would still be among the changes.
         var isRepeated = sign < 0 && amount.All(term => wrongSizes.IsOfRemovedElement(term.Symbol));
+        var isAddedAgain = sign > 0 && amount.All(term => wrongSizes.IsOfRemovedElement(term.Symbol));
         // An element that an earlier call has removed may wait in a field of its own, and be counted there.
         var isOfOwnField =
             sign < 0
@@ -283,6 +285,8 @@ internal sealed class TallyJudge(
         // A trace may count other things too, so its stray amounts get no finding. But this is the size of a removed element.
         if (isRepeated && !isExact && !_scope.Counter.IsCounter)
             return Unclear(update, s_mayBeBack) with { HasUpdate = true };
+        if (isAddedAgain && !(isExact && isOfElement) && !_scope.Counter.IsCounter)
+            return Unclear(update, s_mayBeCounted) with { HasUpdate = true };
         var mismatch = new Mismatch(MismatchKind.OtherAmount, update, path.Node, Tallies.Mismatch.NoElement);
         var isFromContent = amount
             .Zip(entries, (term, entry) => entry is not null || term.Symbol.Root.Role == InputRole.This)
