@@ -60,6 +60,22 @@ public sealed class WatchFixTests
         await AssertTracedAsync(workspace, name, overhead: 0);
     }
 
+    [Fact]
+    public async Task LaterAdditionToANewCounter_RegistersItsGaugeToo()
+    {
+        var (workspace, name) = await CreateAsync("class C()", Items);
+        await workspace.FormatAllAsync();
+        var extended = (await workspace.TextAsync()).Replace(
+            "public void Add()",
+            "public void Add() => Items.Add(new byte[100_000]);\n    public void Earlier()"
+        );
+        workspace = await FixWorkspace.CreateAsync([extended, Library]);
+
+        await workspace.FormatAllAsync();
+
+        await AssertTracedAsync(workspace, name, overhead: 0);
+    }
+
     [Theory]
     [InlineData("class C(List<byte[]> Items)", "")]
     [InlineData("class C()", "List<byte[]> Items = []; public void Reset() => Items = [];")]

@@ -4,6 +4,7 @@ using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -35,6 +36,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
                 .Select(node => Of(fault, node))
                 .OfType<AccountUpdate>()
                 .SelectMany(update => AtCallers(fault, update))
+                .WithGaugePreludes(fault)
                 .OrderBy(update => update.Node.SpanStart),
         ];
 
