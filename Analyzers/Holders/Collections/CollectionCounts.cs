@@ -38,7 +38,7 @@ internal sealed class CollectionCounts
                 : []
         )
             .SelectMany(payload => FieldTotals.Follow(_graph, place, payload).TotalsOf(place))
-            .FirstOrDefault(FieldTotals.IsComplete);
+            .FirstOrDefault(total => FieldTotals.IsComplete(total, _graph));
 
     private Count? SubtractionOf(AccessSlot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
 

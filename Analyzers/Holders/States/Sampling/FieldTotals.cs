@@ -8,19 +8,6 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Finds the totals that a gauge, a <c>[CountsMemory]</c> property or a recount computes from the whole content of a field.</summary>
 internal sealed class FieldTotals(FlowGraph graph, CountTable counts, CountAmounts amounts, ContentCounts content)
 {
-    /// <summary>The query operators that leave out no element, unlike <c>Where</c> and <c>Max</c>.</summary>
-    private static readonly string[] s_completeQueries =
-    [
-        "Sum",
-        "Aggregate",
-        "Select",
-        "SelectMany",
-        "Concat",
-        "Cast",
-        "ToArray",
-        "ToList",
-    ];
-
     private readonly Dictionary<(AccessSlot, PayloadFact), CountTable> _ofPayload = [];
 
     /// <summary>The counts of some payload in a field. The sizes of an element's buffers look alike, so each needs a search of its own.</summary>
@@ -33,13 +20,14 @@ internal sealed class FieldTotals(FlowGraph graph, CountTable counts, CountAmoun
     }
 
     /// <summary>Whether a total has each element, and its gauge outlasts the call that registers it.</summary>
-    public static bool IsComplete(Count total) =>
+    public static bool IsComplete(Count total, FlowGraph graph) =>
         !total.IsOfOneElement
         && total.Function.DisposalsOf(total.Syntax) is []
-        && total.Terms.Any(term => !term.Step.History.Any(MaySelect));
+        && total.Terms.Any(term => PlainSums.IsPlain(total, term, graph));
 
     /// <summary>A total that has all bytes of a store, for as long as the field has them.</summary>
-    public Count? Of(Chain store) => With(store, gap => gap == CountGap.None).FirstOrDefault(IsComplete);
+    public Count? Of(Chain store) =>
+        With(store, gap => gap == CountGap.None).FirstOrDefault(total => IsComplete(total, graph));
 
     /// <summary>A total that is not seen to measure something else.</summary>
     public Count? PossibleOf(Chain store) =>
@@ -54,10 +42,6 @@ internal sealed class FieldTotals(FlowGraph graph, CountTable counts, CountAmoun
                 To.ResultOf.Call.Method: { AssociatedSymbol: null } method
             }
         && method.IsLibrary();
-
-    private static bool MaySelect(Step step) =>
-        step.Node.ResultOf?.Call.Method is { ContainingType.Name: nameof(Enumerable), Name: var query }
-        && !s_completeQueries.Contains(query);
 
     private IEnumerable<Count> With(Chain store, Func<CountGap, bool> fits)
     {
