@@ -430,3 +430,91 @@ namespace OfATrackedCopy_IsPassedOn.Correct
         }
     }
 }
+
+namespace Discarded.Faulty
+{
+    public sealed class Budget
+    {
+        private long _used;
+
+        public Lease Reserve([ReportsMemory] long bytes)
+        {
+            _used += bytes;
+            return new Lease(this, bytes);
+        }
+
+        public void Release([ReleasesMemory] long bytes) => _used -= bytes;
+
+        public void Reset() => _used = 0;
+    }
+
+    public sealed class Lease(Budget budget, long bytes) : IDisposable
+    {
+        public void Dispose() => budget.Release(Interlocked.Exchange(ref bytes, 0));
+    }
+
+    public sealed class Connection(Budget budget)
+    {
+        public void Open() => budget.Reserve(4096); // MT2001
+    }
+}
+
+namespace Discarded.Correct
+{
+    public sealed class Budget
+    {
+        private long _used;
+
+        public Lease Reserve([ReportsMemory] long bytes)
+        {
+            _used += bytes;
+            return new Lease(this, bytes);
+        }
+
+        public void Release([ReleasesMemory] long bytes) => _used -= bytes;
+
+        public void Reset() => _used = 0;
+    }
+
+    public sealed class Lease(Budget budget, long bytes) : IDisposable
+    {
+        public void Dispose() => budget.Release(Interlocked.Exchange(ref bytes, 0));
+    }
+
+    public sealed class Connection(Budget budget)
+    {
+        public void Open() => budget.Reserve(4096); // MT5001
+
+        public void Close() => budget.Release(4096);
+    }
+}
+
+namespace DiscardedBeforeAReset.Correct
+{
+    public sealed class Budget
+    {
+        private long _used;
+
+        public Lease Reserve([ReportsMemory] long bytes)
+        {
+            _used += bytes;
+            return new Lease(this, bytes);
+        }
+
+        public void Release([ReleasesMemory] long bytes) => _used -= bytes;
+
+        public void Reset() => _used = 0;
+    }
+
+    public sealed class Lease(Budget budget, long bytes) : IDisposable
+    {
+        public void Dispose() => budget.Release(Interlocked.Exchange(ref bytes, 0));
+    }
+
+    public sealed class Connection(Budget budget)
+    {
+        public void Open() => budget.Reserve(4096); // MT5001
+
+        public void Close() => budget.Reset();
+    }
+}
