@@ -9,7 +9,7 @@ namespace MemTrace.Analyzers.Holders.Building;
 internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 {
     private readonly IMethodSymbol _open = call.Method.OriginalDefinition;
-    private readonly List<(Node Value, ValueShape Variable, int Port)> _inputs = [];
+    private readonly List<(Node Value, ValueShape Variable, int Port, bool IsCollection)> _inputs = [];
 
     public void Build()
     {
@@ -89,7 +89,8 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                         writer.Link(outer, writer.Untyped(), EdgeKind.Load, slot)!
                     ),
                     variable,
-                    port
+                    port,
+                    IsCollection: path is null && declared is not ITypeParameterSymbol
                 )
             );
     }
@@ -127,7 +128,11 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             .. from wanted in VariablesIn(declared)
             from input in _inputs
             where input.Variable == wanted.Shape && takesPort(input.Port)
-            select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(input.Value, (inner, slot) =>
+            // The tuples of 'pages.Index()' have the elements, and no reference to their collection.
+            let element = input.IsCollection && wanted.Path is not null
+                ? writer.Link(input.Value, writer.Untyped())!
+                : input.Value
+            select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(element, (inner, slot) =>
                 writer.Link(inner, writer.Untyped(), EdgeKind.Wrap, slot)!
             ),
         ];
