@@ -8,7 +8,13 @@ internal static class Graphs
         var seen = new HashSet<T>();
         var nodes = first.Where(seen.Add).ToList();
         for (var i = 0; i < nodes.Count; i++)
-            nodes.AddRange(neighbors(nodes[i]).Where(seen.Add));
+        {
+            foreach (var next in neighbors(nodes[i]))
+            {
+                if (seen.Add(next))
+                    nodes.Add(next);
+            }
+        }
         return nodes;
     }
 }

@@ -88,11 +88,13 @@ internal sealed record PathSearch(ControlFlow Flow, IReadOnlyList<SyntaxNode> Av
         }
         return null;
 
-        IEnumerable<Point> Successors(Point point)
+        Point[] Successors(Point point)
         {
             var all = throws ? point.NextOrHandler : point.Next;
             var taken = point.Test is { } test && Known(test) is { } value ? [all[value ? 0 : 1]] : all;
-            return taken.Select(next => point.RepeatsLoop(next, lastBlock) ? Flow.Graph!.Exit : next);
+            return taken is [var only] && !point.RepeatsLoop(only, lastBlock)
+                ? taken
+                : Array.ConvertAll(taken, next => point.RepeatsLoop(next, lastBlock) ? Flow.Graph!.Exit : next);
         }
     }
 
@@ -101,18 +103,26 @@ internal sealed record PathSearch(ControlFlow Flow, IReadOnlyList<SyntaxNode> Av
         List<Point> starts,
         List<Point> goal,
         HashSet<Point> blocked,
-        Func<Point, IEnumerable<Point>> successors
+        Func<Point, Point[]> successors
     )
     {
-        var reached = Graphs.Closure(starts.Where(IsFree), Steps);
-        var predecessors = reached
-            .SelectMany(Steps, (from, to) => (from, to))
-            .ToLookup(step => step.to, step => step.from);
+        var reached = starts.Except(blocked).ToList();
+        var predecessors = reached.ToDictionary(start => start, _ => new List<Point>());
+        for (var i = 0; i < reached.Count; i++)
+        {
+            foreach (var next in goal.Contains(reached[i]) ? [] : successors(reached[i]))
+            {
+                if (predecessors.TryGetValue(next, out var known))
+                    known.Add(reached[i]);
+                else if (!blocked.Contains(next))
+                {
+                    predecessors[next] = [reached[i]];
+                    reached.Add(next);
+                }
+            }
+        }
+
         return [.. Graphs.Closure(reached.Where(goal.Contains), point => predecessors[point])];
-
-        bool IsFree(Point point) => !blocked.Contains(point);
-
-        IEnumerable<Point> Steps(Point point) => goal.Contains(point) ? [] : successors(point).Where(IsFree);
     }
 }
 
