@@ -19,6 +19,22 @@ public sealed class MapFormatTests
             new HtmlMap(MapWith("Queue")).Render()
         );
 
+    [Theory]
+    [InlineData(true, 1, true)]
+    [InlineData(false, 1, false)]
+    [InlineData(true, 0, false)]
+    public void Notes_AreFolded_UnlessHoldersMayBeMissing(bool isComplete, int caches, bool areFolded)
+    {
+        var map = MapWith("Queue");
+        map = map with { Notes = ["Skipped Demo"], IsComplete = isComplete, Caches = [.. map.Caches.Take(caches)] };
+
+        Assert.All([new HtmlMap(map).Render(), new MarkdownMap(map).Render()], page =>
+        {
+            Assert.Contains("Skipped Demo", page);
+            Assert.Equal(areFolded, page.Contains("<details><summary>1 note about", StringComparison.Ordinal));
+        });
+    }
+
     [Fact]
     public void Text_HasNoControlCharacterOfTheUser() =>
         Assert.DoesNotContain(new TextMap(MapWith("\e[2J\r"), hasColors: false).Render(), letter =>

@@ -11,6 +11,7 @@ internal static class InitAdvice
         $"To check a cache, name the member that returns its bytes in {FileAddition.FileName} beside the project, "
         + "with a line such as 'LendsMemory(GrowingOnly = true) ; Shop.PageCache.Get'.";
 
+    private const string Gate = "dotnet build -p:MemTraceAnalysisMode=Enforce -p:MemTraceFollowReferences=true";
     private const int MaxCandidates = 5;
 
     /// <summary>For a check that has found no annotation.</summary>
@@ -62,14 +63,30 @@ internal static class InitAdvice
             ?
             [
                 ($"map{arguments}", "See where the cached bytes end up."),
-                ($"check{arguments} --write-baseline", "Accept the current warnings."),
-                ($"check{arguments}", "Fail on each new one, as in CI."),
+                ($"fix{arguments}", "Count them. First add the package MemTrace to each project."),
+                ($"check{arguments} --write-baseline", "Accept the other warnings for now."),
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
         if (isDryRun && plan.Additions.Count > 0)
             steps.Insert(0, ($"init{code}{(plan.IsExact ? " --exact" : "")}", "Write these lines."));
         var width = steps.Max(step => step.Command.Length);
-        return ["", "Next:", .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}")];
+        List<string> lines =
+        [
+            "",
+            "Next:",
+            .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}"),
+        ];
+        if (hasCacheToCheck)
+        {
+            var libraries = plan.LibraryCaches.Count > 0 ? " -p:MemTraceLibraryCaches=true" : "";
+            lines.AddRange(
+                "",
+                "With the package, this build of your solution fails on each new warning:",
+                $"  {Gate}{libraries}"
+            );
+        }
+
+        return lines;
     }
 
     private static string Summary(InitPlan plan, bool isDryRun)

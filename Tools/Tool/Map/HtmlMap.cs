@@ -29,7 +29,7 @@ internal sealed class HtmlMap(MemoryMap map)
             <main>
               <h1>Memory map of {map.Name}</h1>
               <p>{map.Summary}</p>
-              {map.Notes.Select(Note)}
+              {Notes()}
               <nav>{states.Select(
                 Filter
             )}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
@@ -45,6 +45,11 @@ internal sealed class HtmlMap(MemoryMap map)
             """;
         return page.ToString();
     }
+
+    private Html Notes() =>
+        map.FoldsNotes
+            ? Html.Of($"<details><summary>{map.NotesTitle}</summary>{map.Notes.Select(Note)}</details>")
+            : Html.Of($"{map.Notes.Select(Note)}");
 
     private static Html Note(string text) => $"""<p class="note">{text}</p>""";
 

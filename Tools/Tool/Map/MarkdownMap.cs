@@ -11,12 +11,17 @@ internal sealed class MarkdownMap(MemoryMap map)
             [
                 $"# Memory map of {Escape(map.Name)}",
                 map.Summary,
-                .. map.Notes.Select(Escape),
+                .. Notes(),
                 .. map.Caches.SelectMany(Cache),
                 .. Collections(),
                 .. Counters(),
             ]
         ) + "\n";
+
+    private IEnumerable<string> Notes() =>
+        map.FoldsNotes
+            ? [$"<details><summary>{map.NotesTitle}</summary>", .. map.Notes.Select(Escape), "</details>"]
+            : map.Notes.Select(Escape);
 
     private IEnumerable<string> Cache(MapCache cache)
     {

@@ -19,6 +19,11 @@ internal sealed record MemoryMap(
     bool IsComplete
 )
 {
+    /// <summary>Notes are folded, so that the holders come first. They stay open if they may explain why holders are missing.</summary>
+    public bool FoldsNotes => Notes.Count > 0 && IsComplete && Caches.Count > 0;
+
+    public string NotesTitle => $"{Words.Count(Notes.Count, "note")} about this map";
+
     public const string CollectionsTitle = "Collections of buffers";
     public const string CollectionsRemark = "Listed by their types, wherever their bytes come from";
 
