@@ -1,6 +1,6 @@
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>The example in docs/hosting.md.</summary>
+/// <summary>The example in docs/reference/runtime/hosting.md.</summary>
 internal static class OpenTelemetryExample
 {
     public static void AddTo(WebApplicationBuilder builder)

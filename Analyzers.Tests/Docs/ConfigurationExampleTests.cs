@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Tests.Docs;
 /// <summary>The annotation lines and options in the manual do what it says.</summary>
 public sealed class ConfigurationExampleTests
 {
-    private const string Manual = "docs/annotation-files.md";
+    private const string Manual = "docs/reference/annotation-files.md";
 
     [Theory]
     [InlineData(Manual, "Create a file")]
@@ -24,6 +24,45 @@ public sealed class ConfigurationExampleTests
         string text = Block(page, heading);
         var expected = Regex.Matches(text, "// (MT[0-9]+)").Select(match => match.Groups[1].Value);
         Assert.Equal(string.Join(' ', expected), await VendorProject.Source.AnalyzeAsync(text).IdsAsync());
+    }
+
+    [Fact]
+    public async Task AnnotationLinesOfTheGuide_FindAQueueAndItsBudget()
+    {
+        const string Source = """
+            namespace Shop;
+
+            public interface PageCache { bool TryGet(int id, out byte[] page); }
+            public interface Budget { void Charge(long bytes); void Refund(long bytes); }
+
+            public sealed class Outbox(PageCache cache, Budget budget)
+            {
+                private readonly Queue<byte[]> _counted = [];
+                private readonly Queue<byte[]> _uncounted = []; // MT1010
+
+                public void Add(int id)
+                {
+                    if (!cache.TryGet(id, out var page))
+                        return;
+                    budget.Charge(page.Length);
+                    _counted.Enqueue(page);
+                }
+
+                public void Drop() => budget.Refund(_counted.Dequeue().Length);
+
+                public void Keep(int id)
+                {
+                    if (cache.TryGet(id, out var page))
+                        _uncounted.Enqueue(page);
+                }
+            }
+            """;
+        var file = new TextFile("MemTrace.Annotations.txt", Block("docs/guide.md", "Correct the annotation"));
+
+        ExpectedFindings.AssertMatch(
+            Source,
+            await AllAnalyzers.RunAsync(CodeBlock.Compile(Source), new AnalyzerOptions([file]))
+        );
     }
 
     [Theory]
@@ -41,7 +80,10 @@ public sealed class ConfigurationExampleTests
     [Fact]
     public void RecipeForOldFolders_TurnsOffEveryRuleOfASourceFile()
     {
-        var recipe = AnalyzerConfig.Parse(Block("docs/ci.md", "Exempt old folders"), "/repository/.editorconfig");
+        var recipe = AnalyzerConfig.Parse(
+            Block("docs/reference/configuration.md", "Exempt old folders"),
+            "/repository/.editorconfig"
+        );
 
         var severities = AnalyzerConfigSet
             .Create<AnalyzerConfig[]>([recipe])

@@ -49,7 +49,7 @@ public sealed class CorrectedExampleTests
     [Fact]
     public void FirstExampleOfTheRuntime_LeavesNothingInTheTrace()
     {
-        string source = CodeBlock.All.First(block => block.Page == "docs/runtime.md").Text;
+        string source = CodeBlock.All.First(block => block.Page == "docs/reference/runtime/entry-cache.md").Text;
         Compilation program = CodeBlock.Compile(source + "cache.Dispose(); return (int)root.TotalBytes;");
 
         MethodInfo main = ExampleRun.Load(program).EntryPoint!;

@@ -13,11 +13,11 @@ public sealed class ExampleFixTests
                         is {
                             Language: "csharp",
                             Page: "README.md"
-                                or "docs/runtime.md"
-                                or "docs/holders.md"
-                                or "docs/getting-started.md"
-                                or "docs/counters.md"
-                                or "docs/pools.md"
+                                or "docs/reference/runtime/entry-cache.md"
+                                or "docs/rules/MT1007.md"
+                                or "docs/rules/MT1010.md"
+                                or "docs/rules/MT2008.md"
+                                or "docs/reference/pools/analyzer.md"
                         }
                 )
                 .Where(block => ExpectedFindings.In(block.Text).Length > 0)
@@ -34,18 +34,5 @@ public sealed class ExampleFixTests
         await workspace.FormatAllAsync();
 
         Assert.Empty(await workspace.FindingsAsync());
-    }
-
-    [Fact]
-    public async Task ReadmeExample_GetsTheFixThatItShows()
-    {
-        string Block(string language) =>
-            CodeBlock.All.Single(block => block.Page == "README.md" && block.Language == language).Text;
-        IEnumerable<string> linesAfterFix = Block("diff").TrimEnd().Split('\n').Select(line => line[1..]);
-        FixWorkspace workspace = await FixWorkspace.CreateAsync([Block("csharp")]);
-
-        await workspace.FormatAllAsync();
-
-        Assert.Contains(string.Join('\n', linesAfterFix), await workspace.TextAsync());
     }
 }

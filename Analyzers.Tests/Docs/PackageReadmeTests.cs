@@ -5,10 +5,10 @@ namespace MemTrace.Analyzers.Tests.Docs;
 public sealed class PackageReadmeTests
 {
     [Theory]
-    [InlineData("Runtime", "MemTrace", "runtime.md")]
-    [InlineData("CodeFixes", "MemTrace.Analyzers", "getting-started.md")]
-    [InlineData("Hosting", "MemTrace.Hosting", "hosting.md")]
-    [InlineData("Tools/Tool", "MemTrace.Tool", "tool.md")]
+    [InlineData("Runtime", "MemTrace", "reference/runtime/entry-cache.md")]
+    [InlineData("CodeFixes", "MemTrace.Analyzers", "guide.md")]
+    [InlineData("Hosting", "MemTrace.Hosting", "reference/runtime/hosting.md")]
+    [InlineData("Tools/Tool", "MemTrace.Tool", "reference/tool.md")]
     public void A_readme_names_a_page_that_exists_and_has_no_relative_link(string project, string package, string page)
     {
         var text = File.ReadAllText(Path.Combine(Repository.Folder, project, "PACKAGE.md"));

@@ -23,7 +23,7 @@ internal static class RulePage
     {
         var page = new StringBuilder();
         page.Append("# ").Append(rule.Id).Append(": ").Append(rule.Title).Append("\n\n");
-        page.Append(rule.Category).Append(", ").Append(SeverityOf(rule)).Append(". [Suppress it](../ci.md#suppress-a-finding).\n\n");
+        page.Append(rule.Category).Append(", ").Append(SeverityOf(rule)).Append(". [Suppress it](../reference/configuration.md#suppress-a-finding).\n\n");
         page.Append(Written(stored));
         return page.ToString();
     }

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>The two packages, packed from what this build made, in a feed of their own.</summary>
+/// <summary>The packages, packed from what this build made, in a feed of their own.</summary>
 public sealed class PackageFeed(string folder)
 {
     public string Folder => folder;

@@ -6,39 +6,62 @@ namespace MemTrace.Analyzers.Tests.Package;
 /// <summary>The commands of the README and of the installation page.</summary>
 internal static class ReadmeInstall
 {
-    private static readonly string[] s_analyzers = CodeBlock.Under("README.md", "Install");
-    private static readonly string[] s_runtime = CodeBlock.Under("docs/install.md", "The runtime");
+    private static readonly string s_install = CodeBlock.Under("README.md", "Start")[0];
+    private static readonly string s_add = CodeBlock.Under(
+        "docs/reference/install.md",
+        "Packages and minimum versions"
+    )[0];
+    private static readonly Lazy<Task<(string Name, byte[] Content)[]>> s_packages = new(PackAsync);
 
     /// <summary>What a project file needs to use the repository as its clone.</summary>
     public static string ProjectReference =>
         CodeBlock
-            .Under("docs/install.md", "A clone, without packages")[0]
+            .Under("docs/reference/install.md", "A clone, without packages")[0]
             .Replace("../MemTrace/", Repository.Folder + "/", StringComparison.Ordinal);
 
-    public static string[] AddRuntime(UserFolder user) => Assert.Single(Commands(s_runtime[1], user));
+    public static string[] AddRuntime(UserFolder user) => Commands(s_add, user).First();
 
-    public static string[] AddAnalyzers(UserFolder user) => Assert.Single(Commands(s_analyzers[1], user));
+    public static string[] AddAnalyzers(UserFolder user) => Commands(s_add, user).Last();
 
-    /// <summary>Runs the commands that pack the packages and add their folder as a source.</summary>
+    /// <summary>Fills the feed, and runs the commands that add it as a source and install the tool.</summary>
     public static async Task<PackageFeed> CreateFeedAsync(UserFolder user)
     {
-        foreach (string[] command in Commands(s_analyzers[0] + s_runtime[0], user))
-        {
-            // Packing reuses this build's output, because a release build takes longer than all package tests.
-            DotNetResult result =
-                command[0] == "pack"
-                    ? await DotNet.RunAsync(
-                        Repository.Folder,
-                        packageCache: null,
-                        [.. command, "--no-build", "-c", Repository.Configuration, "-m:1"],
-                        TestContext.Current.CancellationToken
-                    )
-                    : await user.RunAsync(".", command);
-            result.EndedWith(0);
-        }
+        var feed = new PackageFeed(Commands(s_install, user).First()[^1]);
+        await FillAsync(feed);
+        foreach (string[] command in Commands(s_install, user).Skip(1))
+            (await user.RunAsync(".", command)).EndedWith(0);
+        return feed;
+    }
 
-        string package = Directory.EnumerateFiles(user.Home, "*.nupkg", SearchOption.AllDirectories).First();
-        return new PackageFeed(Path.GetDirectoryName(package)!);
+    /// <summary>Gives a feed all packages. They are packed once in a test run.</summary>
+    public static async Task FillAsync(PackageFeed feed)
+    {
+        Directory.CreateDirectory(feed.Folder);
+        foreach (var (name, content) in await s_packages.Value)
+            await File.WriteAllBytesAsync(Path.Combine(feed.Folder, name), content);
+    }
+
+    /// <summary>Packing reuses this build's output, because a release build takes longer than all package tests.</summary>
+    private static async Task<(string Name, byte[] Content)[]> PackAsync()
+    {
+        using var user = new UserFolder();
+        string[] pack = Commands(s_install, user).First();
+        DotNetResult result = await DotNet.RunAsync(
+            Repository.Folder,
+            packageCache: null,
+            [
+                .. pack,
+                "--no-build",
+                "-c",
+                Repository.Configuration,
+                "-m:1",
+                $"-p:PublishDir={user.Path}/publish/",
+                $"-p:NuspecOutputPath={user.Path}/nuspec",
+            ],
+            TestContext.Current.CancellationToken
+        );
+        result.EndedWith(0);
+        return [.. Directory.GetFiles(pack[^1]).Select(path => (Path.GetFileName(path), File.ReadAllBytes(path)))];
     }
 
     private static IEnumerable<string[]> Commands(string block, UserFolder user)

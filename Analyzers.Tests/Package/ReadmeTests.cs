@@ -8,14 +8,12 @@ namespace MemTrace.Analyzers.Tests.Package;
 [Collection(PackageCollection.Name)]
 public sealed partial class ReadmeTests(Consumers consumers)
 {
-    /// <summary>The README and two pages of the manual, which each show an example with its message.</summary>
+    /// <summary>The README and a page of the manual, which each show an example with its message.</summary>
     private static readonly string s_readme =
-        File.ReadAllText(Path.Combine(Repository.Folder, "README.md")) + File.ReadAllText(Path.Combine(Repository.Folder, "docs", "runtime.md"))
-        + File.ReadAllText(Path.Combine(Repository.Folder, "docs", "holders.md"));
+        File.ReadAllText(Path.Combine(Repository.Folder, "README.md")) + File.ReadAllText(Path.Combine(Repository.Folder, "docs", "reference", "runtime", "entry-cache.md"));
 
     [Theory]
-    [InlineData("Applier.cs")]
-    [InlineData("Sender.cs")]
+    [InlineData("Mirror.cs")]
     [InlineData("ApplyPath.cs")]
     public void Readme_Example_GetsTheFindingThatItShows(string file)
     {

@@ -10,40 +10,6 @@ public sealed class RecipeTests(Consumers consumers)
     private const string Store = "public interface IStore { [MemTrace.TracksMemory] byte[] Copy(); }";
 
     [Fact]
-    public async Task GettingStarted_WarnsFailsFixesAndPasses()
-    {
-        const string Project = "GettingStarted";
-        string[] blocks =
-        [
-            .. CodeBlock.All.Where(block => block.Page == "docs/getting-started.md").Select(block => block.Text),
-        ];
-        Assert.Equal(6, blocks.Length);
-        var (pack, create, source, build, enforce, fix) = (
-            blocks[0],
-            blocks[1],
-            blocks[2],
-            blocks[3],
-            blocks[4],
-            blocks[5]
-        );
-        string file = Path.Combine(Directory.CreateDirectory(consumers.Folder(Project)).FullName, "Sender.cs");
-
-        // The consumers' feed comes from the README's commands.
-        Assert.Equal(CodeBlock.Under("README.md", "Install")[0], pack);
-        foreach (string command in create.Trim().Split('\n'))
-            (await RunAsync(command)).EndedWith(0);
-        await File.WriteAllTextAsync(file, source, TestContext.Current.CancellationToken);
-
-        Assert.Equal(["warning MT1007"], Codes(await RunAsync(build)));
-        Assert.Equal(["error MT1007"], Codes(await RunAsync(enforce)));
-        (await RunAsync(fix)).EndedWith(0);
-        Assert.Contains("        _bytes += copy.Length;", File.ReadLines(file));
-        (await RunAsync(enforce)).EndedWith(0);
-
-        Task<DotNetResult> RunAsync(string command) => consumers.RunAsync(Project, command.Trim().Split(' ')[1..]);
-    }
-
-    [Fact]
     public async Task SarifLogs_HaveTheFindingsOfEachTargetFramework()
     {
         const string Project = "TwoFrameworks";
@@ -61,7 +27,7 @@ public sealed class RecipeTests(Consumers consumers)
             Project,
             "<TargetFramework /><TargetFrameworks>net10.0;netstandard2.0</TargetFrameworks>",
             ("Reader.cs", Store + Reader),
-            ("Directory.Build.targets", CodeBlock.Under("docs/ci.md", "Write a SARIF log")[0])
+            ("Directory.Build.targets", CodeBlock.Under("docs/reference/configuration.md", "Write a SARIF log")[0])
         );
 
         (await consumers.RunAsync(Project, "build", "--no-incremental")).EndedWith(0);

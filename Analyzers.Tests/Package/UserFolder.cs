@@ -31,13 +31,15 @@ internal sealed class UserFolder : IDisposable
         string folder,
         Dictionary<string, string> environment,
         IEnumerable<string> arguments,
-        Action<Process>? started = null
+        Action<Process>? started = null,
+        Action<string>? lineWritten = null
     ) =>
         DotNet.RunAsync(
             System.IO.Path.Combine(Path, folder),
             System.IO.Path.Combine(Home, "packages"),
             arguments,
             TestContext.Current.CancellationToken,
+            lineWritten,
             environment: new Dictionary<string, string>(environment)
             {
                 ["HOME"] = Home,

@@ -87,7 +87,7 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     {
         tool.WriteProject("Fixed", "<MemTracePools>true</MemTracePools>", InstalledTool.Analyzers);
         tool.Write("Fixed/Window.cs", CheckedSetups.Window);
-        var command = File.ReadLines(Path.Combine(Repository.Folder, "docs", "ci.md"))
+        var command = File.ReadLines(Path.Combine(Repository.Folder, "docs", "reference", "configuration.md"))
             .First(line => line.StartsWith("dotnet format analyzers", StringComparison.Ordinal));
         Assert.Contains("warning MT2007", await tool.DotNetAsync(0, "build", "Fixed"));
 

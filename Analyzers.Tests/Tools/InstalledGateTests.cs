@@ -27,7 +27,7 @@ public sealed class InstalledGateTests(InstalledTool tool)
     [Fact]
     public async Task RazorHolder_BelowNestedBuildFiles_FailsTheBuildUntilABaselineAcceptsIt()
     {
-        var recipe = CodeBlock.Under("docs/install.md", "A whole solution");
+        var recipe = CodeBlock.Under("docs/reference/install.md", "A whole solution");
         tool.Write("Razor/Directory.Build.targets", recipe[0]);
         tool.Write("Razor/src/Directory.Build.props", "<Project />");
         tool.Write("Razor/src/Core/Directory.Build.targets", $"<Project>{recipe[1]}</Project>");

@@ -5,7 +5,7 @@ using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
-/// <summary>Packs the tool and the analyzers, and installs the tool outside the repository. Each test has a subfolder there.</summary>
+/// <summary>Installs the packed tool outside the repository. Each test has a subfolder there.</summary>
 public sealed class InstalledTool : IAsyncLifetime
 {
     public const string Analyzers = """<PackageReference Include="MemTrace.Analyzers" Version="*" />""";
@@ -22,7 +22,7 @@ public sealed class InstalledTool : IAsyncLifetime
     {
         if (!LongTests.AreEnabled)
             return;
-        await Task.WhenAll(PackAsync("Tools/Tool"), PackAsync("CodeFixes"));
+        await ReadmeInstall.FillAsync(Feed);
         Write(".config/dotnet-tools.json", """{ "version": 1, "isRoot": true, "tools": {} }""");
         await DotNetAsync(0, "tool", "install", "MemTrace.Tool", "--source", Feed.Folder);
         Write(
@@ -84,12 +84,21 @@ public sealed class InstalledTool : IAsyncLifetime
     public Task<string> MemTraceAsync(int exitCode, params string[] arguments) =>
         DotNetAsync(exitCode, ["memtrace", .. arguments]);
 
-    public async Task<string> DotNetAsync(int exitCode, params string[] arguments)
+    public async Task<string> DotNetAsync(int exitCode, params string[] arguments) =>
+        (await RunAsync(".", arguments)).EndedWith(exitCode).Output;
+
+    /// <summary>Runs the SDK in a subfolder, with the shared compiler.</summary>
+    internal Task<DotNetResult> RunAsync(
+        string folder,
+        string[] arguments,
+        Action<Process>? started = null,
+        Action<string>? lineWritten = null
+    )
     {
         var variables = VariablesFor("tmp");
         variables["UseSharedCompilation"] = "true";
         variables["SharedCompilationId"] = CompilerServer.IdOf(_user);
-        return (await _user.RunAsync(".", variables, arguments)).EndedWith(exitCode).Output;
+        return _user.RunAsync(folder, variables, arguments, started, lineWritten);
     }
 
     /// <summary>Starts the tool without the SDK in between, so that a test can send it a signal.</summary>
@@ -113,26 +122,6 @@ public sealed class InstalledTool : IAsyncLifetime
             ["TMP"] = path,
             ["NUGET_SCRATCH"] = PathOf("nuget-locks"),
         };
-    }
-
-    private async Task PackAsync(string project)
-    {
-        string[] pack =
-        [
-            "pack",
-            project,
-            "--no-build",
-            "-c",
-            Repository.Configuration,
-            "-o",
-            Feed.Folder,
-            "-m:1",
-            $"-p:PublishDir={PathOf("publish")}/",
-            $"-p:NuspecOutputPath={PathOf("nuspec")}",
-        ];
-        (
-            await DotNet.RunAsync(Repository.Folder, packageCache: null, pack, TestContext.Current.CancellationToken)
-        ).EndedWith(0);
     }
 }
 

@@ -1,5 +1,3 @@
-using MemTrace.Analyzers.Tests.Docs;
-
 namespace MemTrace.Analyzers.Tests.Tools.Init;
 
 [Collection(nameof(InstalledTool))]
@@ -38,7 +36,7 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
     }
 
     [Fact]
-    public async Task TheReadme_LeadsToABuildThatFailsOnlyOnANewQueue()
+    public async Task MapAndDryRuns_NeedNoPackage_AndWriteNoAnnotation()
     {
         tool.WriteProject("First/Core");
         tool.WriteProject("First/Server", items: """<ProjectReference Include="../Core/Core.csproj" />""");
@@ -56,14 +54,6 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
             "LendsMemory ; ",
             await tool.MemTraceAsync(0, "init", "First", "--dry-run", "--exact", "--no-restore")
         );
-        Assert.Contains("Added 1 line", await tool.MemTraceAsync(0, "init", "First", "--no-restore"));
-        await tool.MemTraceAsync(0, "check", "First", "--write-baseline", "--no-restore");
-
-        string[] enforce = [.. CodeBlock.Under("README.md", "Enforce")[0].Trim().Split(' ')[1..], "First"];
-        tool.Write("First/Directory.Build.targets", CodeBlock.Under("docs/install.md", "A whole solution")[0]);
-        await tool.DotNetAsync(0, enforce);
-
-        tool.Write("First/Server/Retry.cs", CacheSources.Sender.Replace("Sender", "Retry"));
-        Assert.Contains("error MT1010: 'Retry._outbox'", await tool.DotNetAsync(1, enforce));
+        Assert.False(File.Exists(tool.PathOf("First/Core/MemTrace.Annotations.txt")));
     }
 }

@@ -1,0 +1,43 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+/// <summary>Stands in for <c>curl</c> and the browser of the guide.</summary>
+internal sealed class TileClient(Uri server) : IDisposable
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = server };
+
+    /// <summary>Sends the requests of a command without its pauses, and returns the distinct status codes.</summary>
+    public async Task<List<int>> CurlAsync(string command)
+    {
+        var method = command.Contains("-X DELETE", StringComparison.Ordinal) ? HttpMethod.Delete : HttpMethod.Get;
+        HashSet<int> codes = [];
+        foreach (var url in Expand(command.Split('"')[^2]))
+        {
+            using var request = new HttpRequestMessage(method, new Uri(url).PathAndQuery);
+            using var response = await _http.SendAsync(request);
+            codes.Add((int)response.StatusCode);
+        }
+
+        return [.. codes];
+    }
+
+    public async Task<Dictionary<string, long>> MebibytesByNodeAsync()
+    {
+        var report = JsonNode.Parse(await _http.GetStringAsync("/debug/memory/json"))!;
+        return report["tree"]!["children"]!
+            .AsArray()
+            .ToDictionary(node => (string)node!["name"]!, node => (long)node!["totalBytes"]! >> 20);
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>A URL can end with a range, such as <c>[1-100]</c>.</summary>
+    private static IEnumerable<string> Expand(string url) =>
+        url.Split('[', '-', ']') is [var start, var first, var last, ""]
+            ? Enumerable.Sequence(Number(first), Number(last), 1).Select(id => $"{start}{id}")
+            : [url];
+
+    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+}
