@@ -19,7 +19,7 @@ internal sealed record MemoryMap(
     bool IsComplete
 )
 {
-    /// <summary>Notes are folded, so that the holders come first. They stay open if they may explain why holders are missing.</summary>
+    /// <summary>Notes are folded, so that the holders come first. They stay open if the map is incomplete or has no cache.</summary>
     public bool FoldsNotes => Notes.Count > 0 && IsComplete && Caches.Count > 0;
 
     public string NotesTitle => $"{Words.Count(Notes.Count, "note")} about this map";
