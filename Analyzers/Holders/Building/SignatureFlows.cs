@@ -120,6 +120,10 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         writer.Link(parts, result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }
 
+    /// <summary>The priority of a <c>PriorityQueue&lt;TElement, TPriority&gt;</c> has no slot that tells it from the element.</summary>
+    private bool IsBesideElement(ValueShape variable, int port) =>
+        _inputs.Find(input => input.Port == port && input.IsCollection).Variable != variable;
+
     /// <summary>A value of the declared type that is made of the inputs at some ports. Null if none fits.</summary>
     private Node? Gather(ITypeSymbol declared, Func<int, bool> takesPort)
     {
@@ -130,7 +134,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             where input.Variable == wanted.Shape && takesPort(input.Port)
             // The tuples of 'pages.Index()' have the elements, and no reference to their collection.
             let element = input.IsCollection && wanted.Path is not null
-                ? writer.Link(input.Value, writer.Untyped())!
+                ? writer.Link(input.Value, writer.Untyped(), isPossible: IsBesideElement(input.Variable, input.Port))!
                 : input.Value
             select (wanted.Path?.Slots.Reverse() ?? []).Aggregate(element, (inner, slot) =>
                 writer.Link(inner, writer.Untyped(), EdgeKind.Wrap, slot)!

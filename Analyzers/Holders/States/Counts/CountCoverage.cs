@@ -35,6 +35,7 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
         : CountTiming.IsRefused(count, chain) ? CountGap.Refused
         : IsLate(count, chain) ? CountGap.Late
         : !CountTiming.Lasts(count, chain) ? CountGap.Ended
+        : CountTiming.MayEndBeforeLastUse(count, chain) ? CountGap.MaybeEnded
         : ClaimOn(count, chain) ?? amounts.GapOf(count, counts.Along(chain), chain);
 
     private CountGap? ClaimOn(Count count, Chain chain)
@@ -107,6 +108,9 @@ internal enum CountGap
 
     /// <summary>The same, but no run may take that path. This gap and the next ones prove no fault.</summary>
     MaybeBypassed,
+
+    /// <summary>It ends before an <c>await</c> that does not get the bytes, and their variable is read afterwards.</summary>
+    MaybeEnded,
 
     /// <summary>One more copy is alive than is seen to be counted.</summary>
     FurtherCopy,

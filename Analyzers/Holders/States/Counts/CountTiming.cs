@@ -18,8 +18,14 @@ internal static class CountTiming
             || (count.EndsWithTask && count.Ends.Any(end => IsInsideTask(end, chain)));
         if (chain.Arrival.Kind != HolderKind.Await)
             return isOfTask || count.Kind == CountKind.Lasting;
-        return count.IsEnd ? UnpinsAfter(count, chain) : !EndsBefore(count, chain);
+        return count.IsEnd
+            ? UnpinsAfter(count, chain)
+            : !(chain.Arrival.Step.IsInAwaitedTask && EndsBefore(count, chain));
     }
+
+    /// <summary>That is no proof of a fault, because a variable is often read after a wait only for its length.</summary>
+    public static bool MayEndBeforeLastUse(Count count, Chain chain) =>
+        chain is { Arrival.Kind: HolderKind.Await, Payload.IsCopy: true } && EndsBefore(count, chain);
 
     /// <summary><c>await turn; _bytes += copy.Length;</c>, in the member that has the copy or in a task that it starts.</summary>
     public static bool BeginsAfterAwait(Count count, Chain chain) =>
@@ -86,8 +92,7 @@ internal static class CountTiming
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
     private static bool EndsBefore(Count count, Chain wait)
     {
-        // A variable is often read after the wait only for its length.
-        if (count.Ends is [] || EngineChoice.PathsCheckCounts(wait) || !wait.Arrival.Step.IsInAwaitedTask)
+        if (count.Ends is [] || EngineChoice.PathsCheckCounts(wait))
             return false;
 
         var ends = count.Ends.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));

@@ -14,6 +14,35 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
     /// <summary>What an entry refers to can be a part of its cache, such as a pool. It can also be a service that outlives the entry.</summary>
     public bool IsLinkedFromEntry(Chain chain) => solver.LinksCachedObjects(chain.Arrival.Step);
 
+    /// <summary>
+    /// <c>_parts.Add(new Part(this))</c>, <c>page.Owner = list</c>: the way from the field to the bytes leaves a class and returns to it.
+    /// It may be a cycle, which keeps nothing that a cache or an earlier holder does not keep.
+    /// </summary>
+    public bool MayReferBack(Chain chain)
+    {
+        if (chain is not { Arrival.Field: { Field.IsStatic: false } field, Payload: { IsCopy: false, Path: { } path } })
+            return false;
+
+        var classes = path
+            .Slots.Prepend(field)
+            .Select(slot => slot.Field?.ContainingType)
+            .Append(chain.Payload.Entry?.Type)
+            .OfType<ITypeSymbol>()
+            .ToList();
+        if (chain.Start is HolderScope)
+            return Enumerable.Range(0, classes.Count).Any(start => ReturnsToFirst([.. classes.Skip(start)]));
+
+        // Without an earlier holder, only the cached object itself keeps nothing more by such a reference.
+        return chain.Payload.Entry is not null && ReturnsToFirst(classes);
+    }
+
+    /// <summary>A link to the same class, as in a list, leads to another object. So another class must lie in between.</summary>
+    private bool ReturnsToFirst(List<ITypeSymbol> classes)
+    {
+        var first = graph.Shapes.Of(classes[0]);
+        return classes.SkipWhile(first.MayBe).Any(first.MayBe);
+    }
+
     /// <summary><c>target.Items.Add(source.Items[0])</c> takes no memory outside the cache if the target is cached too.</summary>
     public SyntaxNode? MoveBetweenEntries(Chain chain)
     {

@@ -22,23 +22,26 @@ internal sealed class RecycledBuffers(FlowGraph graph)
             .TakeWhile(step => step.Payload is { Write: null, IsCopy: false })
             .SkipWhile(step => !TakesOut(step))
             .Where(step => IsChoice(step.Node))
-            .Select(step => _blankBuffers.GetOrCompute(step.Node, BlankBufferAt))
+            .Select(step => BlankBufferAt(step.Node))
             .FirstOrDefault(blank => blank is not null)
             ?.Syntax;
 
-    /// <summary><c>_free.Pop()</c>, or for a linked list <c>var page = _head; _head = page.Next;</c>.</summary>
-    private static bool TakesOut(Step step) =>
+    /// <summary>
+    /// <c>_free.Pop()</c>, or a read of a field that the same function replaces: <c>var page = _head; _head = page.Next;</c>,
+    /// <c>Interlocked.Exchange(ref _spare, null)</c>.
+    /// </summary>
+    private bool TakesOut(Step step) =>
         step.Node.Allocation == Allocation.Removed
         || (
             step.Node.In is [{ Kind: EdgeKind.Load, Slot: { Field: not null } head } read, ..]
-            && read.Function.FieldAccesses[head].Exists(Unlinks)
+            && read.Function.FieldAccesses[head].Exists(Replaces)
         );
 
-    private static bool Unlinks(Edge access) =>
-        access.Kind == EdgeKind.Write
-        && access.From.Origins().Exists(next => next.In is [{ Slot.IsNodeLink: true }, ..]);
+    /// <summary>In <c>_page ??= new byte[size]</c>, the field keeps its buffer.</summary>
+    private bool Replaces(Edge access) => access.Kind == EdgeKind.Write && BlankBufferAt(access.From) is null;
 
-    private Node? BlankBufferAt(Node choice) => Graphs.Closure([choice], UnfilledOriginsOf).Find(IsBlank);
+    private Node? BlankBufferAt(Node value) =>
+        _blankBuffers.GetOrCompute(value, _ => Graphs.Closure([value], UnfilledOriginsOf).Find(IsBlank));
 
     private IEnumerable<Node> UnfilledOriginsOf(Node value) =>
         value.ResultOf is var (call, port) && graph.Dispatch.TargetsOf(call) is [var helper]
