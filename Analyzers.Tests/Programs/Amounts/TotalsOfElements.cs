@@ -414,3 +414,74 @@ namespace ElementsAreCopiedWithoutAModel.Correct
         }
     }
 }
+
+namespace MirrorIsClearedBeforeTheSum.Correct
+{
+    public sealed class Rows(MemoryTrace trace)
+    {
+        private readonly Dictionary<long, byte[]> _byId = [];
+        private readonly List<byte[]> _order = [];
+
+        public void Add(long id, byte[] row)
+        {
+            _byId.Add(id, row);
+            _order.Add(row);
+            trace.Add(row.Length);
+        }
+
+        public void Clear()
+        {
+            _byId.Clear(); // MT5001
+            foreach (var row in _order)
+                trace.Subtract(row.Length);
+            _order.Clear();
+        }
+    }
+}
+
+namespace SumOfAnotherCollection.Faulty
+{
+    public sealed class Rows(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _urgent = [];
+        private readonly Queue<byte[]> _normal = [];
+
+        public void Add(byte[] row, bool isUrgent)
+        {
+            if (isUrgent)
+                _urgent.Enqueue(row);
+            else
+                _normal.Enqueue(row);
+            trace.Add(row.Length);
+        }
+
+        public void Clear()
+        {
+            _urgent.Clear(); // MT2008
+            trace.Subtract(_normal.Sum(row => row.Length));
+            _normal.Clear();
+        }
+    }
+}
+
+namespace NullStandsForAMissingKey.Correct
+{
+    public sealed record Intent(string Key, byte[]? Value);
+
+    public sealed class Intents
+    {
+        private readonly Dictionary<string, Intent> _intents = [];
+
+        [CountsMemory]
+        private long _bytes;
+
+        public void Put(string key, Intent intent)
+        {
+            _intents.TryGetValue(key, out var old);
+            _intents[key] = intent; // MT5001
+            _bytes += SizeOf(intent) - (old is null ? 0 : SizeOf(old));
+        }
+
+        private static long SizeOf(Intent intent) => intent.Value?.Length ?? 0;
+    }
+}

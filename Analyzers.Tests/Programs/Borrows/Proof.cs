@@ -164,7 +164,7 @@ namespace SwitchMeasuresEachSubtype.Faulty
         public void Add(int id)
         {
             IEntry entry = cache.Get(id);
-            trace.Add(16);
+            trace.Add(16); // MT5001
             _kept.Enqueue(entry); // MT1007
         }
 

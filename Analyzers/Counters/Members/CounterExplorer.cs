@@ -112,7 +112,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             };
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
             HasMatchedRemoval |= check.SubtractsRemovals;
-            needsDetail |= check.ResetsAfterRemovals;
+            needsDetail |= check.ResetsAfterRemovals || check.AssignsCounter;
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))
                 mismatches = mismatches.ConvertAll(one =>

@@ -16,6 +16,7 @@ internal sealed class CounterUsers(
 ) : IFlowFacts
 {
     private readonly Dictionary<Callee, bool> _involved = [];
+    private readonly Dictionary<Field, bool> _isFixed = [];
 
     public Field Counter => counter;
 
@@ -156,6 +157,9 @@ internal sealed class CounterUsers(
             .Any(member => Contains(member, instruction => matches(instruction) && IsUpdate(instruction)));
 
     private bool IsFixed(Field field) =>
+        _isFixed.TryGetValue(field, out var known) ? known : _isFixed[field] = IsSetOnlyByConstructors(field);
+
+    private bool IsSetOnlyByConstructors(Field field) =>
         field is { Member: not null, Kind: not FieldKind.Computed }
         && !Mentioning([field])
             .Where(member => member.MethodKind != MethodKind.Constructor)

@@ -24,7 +24,11 @@ internal sealed class MeasureChoice(
     /// <summary>Each choice checks all members again. With more stages, their moves are undecided.</summary>
     private const int MaxStages = 4;
 
+    /// <summary>A move that wraps its element again and again would give new sizes without end.</summary>
+    private const int MaxSizes = MaxStages * Measures.MaxCount;
+
     private readonly List<Field> _stages = [];
+    private readonly Dictionary<(Field Stage, string Text), SizeFormula> _sizes = [];
 
     /// <summary>The stages whose content cannot be compared with the counter.</summary>
     private readonly List<Field> _unsized = [];
@@ -42,7 +46,7 @@ internal sealed class MeasureChoice(
         var choices = new List<CounterMembers>();
         foreach (var counted in Subsets(_stages.Take(MaxStages)).OrderByDescending(subset => subset.Count))
         {
-            var measures = widest.ConvertAll(measure => measure.Without(_stages.Except(counted)));
+            var measures = Measures.Distinct(widest.Select(measure => measure.Without(_stages.Except(counted))));
             choices.Add(counted is [] ? sampled : MembersFor(measures));
             if (!choices[^1].ShownMismatches().Any())
                 break;
@@ -75,30 +79,38 @@ internal sealed class MeasureChoice(
         );
     }
 
-    /// <summary>Carries the sizes along the moves, until they reach no further stage.</summary>
-    private List<Measure> WithStages(List<Measure> measures, List<IMethodSymbol> checkedMembers)
+    /// <summary>Carries the sizes along the moves, until no stage gets a further one.</summary>
+    private List<Measure> WithStages(List<Measure> sampled, List<IMethodSymbol> checkedMembers)
     {
+        var measures = _sizes.GroupBy(size => size.Key.Stage, size => size.Value).Aggregate(sampled, Extend);
         List<Field> containers = [.. CountingTypes.NestingsOf(all.Type, context).Select(nesting => nesting.Outer)];
-        var moves = new MoveSampler(measures, containers);
+        var moves = new MoveSampler(measures, _stages, containers);
         var users = all.With(all.Collections, all.Nestings, Slots);
         foreach (var member in all.DirectUsers().Union<IMethodSymbol>(checkedMembers, SymbolEqualityComparer.Default))
             explorer.SampleMoves(member, users, moves);
 
-        var reached = moves.Sizes.Where(move => CanBeLeft(move.Field)).ToLookup(move => move.Field);
-        _unsized.AddRange(moves.Unsized.Where(field => CanBeLeft(field) && !reached.Contains(field)));
-        _stages.AddRange(reached.Select(stage => stage.Key));
-        return reached.Count == 0 ? measures : WithStages(measures.ConvertAll(Extend), checkedMembers);
+        var known = _sizes.Count;
+        foreach (var (stage, size) in moves.Sizes.Where(move => CanBeLeft(move.Field)))
+            _sizes[(stage, size.Text)] = size;
+        _stages.AddRange([.. _sizes.Keys.Select(key => key.Stage).Except(_stages)]);
+        _unsized.AddRange(moves.Unsized.Where(CanBeLeft).Except(_stages));
+        return _sizes.Count == known || known > MaxSizes ? measures : WithStages(sampled, checkedMembers);
 
         // A collection that never loses elements is a log, and the move to it is the fault.
         bool CanBeLeft(Field field) =>
             moves.Shrunk.Contains(field) || containers.Contains(field) || Slots.Contains(field);
-
-        // An element may move from one mirror only. It then has that size by the measures of the others too.
-        Measure Extend(Measure measure) =>
-            reached.Aggregate(measure, (wider, stage) =>
-                wider.With(stage.Key, stage.OrderBy(move => move.Measure != measure).First().Size)
-            );
     }
+
+    /// <summary>
+    /// The moves may give a stage several sizes, such as a stored cost and the length that it was made from. Each is a way to measure it.
+    /// An element that moves from one mirror only has that size by the measures of the others too.
+    /// </summary>
+    private static List<Measure> Extend(List<Measure> measures, IGrouping<Field, SizeFormula> stage) =>
+        [
+            .. stage
+                .SelectMany(size => measures.Select(measure => measure.With(stage.Key, size)))
+                .Take(Measures.MaxCount),
+        ];
 
     private static List<List<Field>> Subsets(IEnumerable<Field> fields) =>
         fields.Aggregate<Field, List<List<Field>>>(

@@ -66,11 +66,10 @@ internal sealed class MismatchFilter(CounterUsers users, bool subtractsRemovals)
                 or { Kind: MismatchKind.OtherAmount, Sign: < 0, Suspicion: not null };
         var mayBeWrongSubtraction =
             mismatch is { Kind: MismatchKind.Unclear, HasUpdate: true, Sign: 0, Change: ChangeKind.Removed };
+        var isUnchecked =
+            mismatch.Kind is MismatchKind.OutOfBudget or MismatchKind.Disagreement or MismatchKind.InFlight;
         var mattersForTrace =
-            mayBeWrongSubtraction
-            || (
-                subtractsRemovals && (isAboutElement || isStraySubtraction || mismatch.Kind == MismatchKind.OutOfBudget)
-            );
+            mayBeWrongSubtraction || (subtractsRemovals && (isAboutElement || isStraySubtraction || isUnchecked));
         return mismatch.Kind is not (MismatchKind.Fault or MismatchKind.OnException)
             && (users.Counter.IsCounter || mattersForTrace);
     }

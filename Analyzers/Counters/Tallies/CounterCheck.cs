@@ -35,12 +35,6 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     private static readonly Reason s_subtractedEarly = Remedy.AwaitFirst.For(
         "a batch is subtracted already, and may be held across this await"
     );
-    private static readonly Reason s_noTotal = Remedy.ChangeBoth.For(
-        "the amount that is subtracted for the cleared elements may not be their size"
-    );
-    private static readonly Reason s_noRecount = Remedy.ChangeBoth.For(
-        "it is assigned a value that may not be the size of all elements"
-    );
 
     private readonly List<Mismatch> _mismatches = [];
 
@@ -59,11 +53,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>The updates that some path has matched with an insertion (1) or a removal (-1).</summary>
     private readonly HashSet<(Site Update, int Sign)> _matched = [];
 
-    /// <summary>The clearings after which some path inserts an element that may be one of the old ones.</summary>
-    private readonly HashSet<Site> _refilled = [];
-
-    /// <summary>The clearings for which some path subtracts the sizes in another sequence.</summary>
-    private readonly HashSet<Site> _subtractedUnseen = [];
+    private readonly ClearingDoubts _clearings = new(measures);
 
     private readonly WrongSizes _wrongSizes = new();
 
@@ -78,7 +68,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             .. _mismatches
                 .Select(ConfirmUnmatched)
                 .Select(ConfirmConstant)
-                .Select(ConfirmClearing)
+                .Select(_clearings.Weigh)
                 .Select(ConfirmReset)
                 .OfType<Mismatch>(),
         ];
@@ -86,6 +76,9 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>Whether elements are left at such a reset shows only on paths that are not merged.</summary>
     public bool ResetsAfterRemovals =>
         _mismatches.Exists(mismatch => mismatch.EmptyAtReset is not null) && Shrunk.Count > 0;
+
+    /// <summary>Some path gives the counter a new value. A slice may leave out where that comes from.</summary>
+    public bool AssignsCounter { get; private set; }
 
     public bool SubtractsRemovals => _matched.Any(update => update.Sign < 0);
 
@@ -112,6 +105,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         {
             // The total of the elements is not known, so no subtraction beside the clearing is a fault.
             Events.Add((change.Site, path.Node));
+            _clearings.NoteClearing(change);
             var isSubtracted =
                 state.Tally.Update is not null && MaySubtractAll(path, state.Tally.Counted, change.Collection);
             if (isSubtracted)
@@ -131,7 +125,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             && state.Tally.Clearing is { } emptied
             && !TallyJudge.IsOfCaller(state, change.Entry!)
         )
-            _refilled.Add(emptied.Site);
+            _clearings.NoteRefill(emptied);
 
         // The sizes are read even for a lookup, so that a later store into the element has an old value.
         var sizes = SizesOf(path, change.Collection, change.Entry!);
@@ -189,6 +183,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// </summary>
     public override void OnExplored(Exploration exploration)
     {
+        _clearings.NoteCode(exploration.Coverage.Entered.Keys);
         if (_hasCaughtUp || exploration.Effort.RanOutOfBudget)
             return;
         _mismatches.AddRange(
@@ -273,6 +268,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
 
     protected override void Count(PathRun path, Value amount)
     {
+        _clearings.NoteUpdate(path, amount);
         if (path.State.Tally.Reset is not null)
             path.State.Tally = path.State.Tally.With(TallyFlags.CountedSinceReset);
         SettleTakenList(path);
@@ -298,8 +294,9 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
 
     protected override void OnNewValue(PathRun path, Value value)
     {
+        AssignsCounter |= role == MemberRole.Ordinary;
         if (role == MemberRole.Ordinary && path.State.Tally.Doubt is null && !totals.MayBeRecount(path, value))
-            _mismatches.Add(new(MismatchKind.Unclear, path.Site, path.Node, s_noRecount) { HasUpdate = true });
+            _mismatches.Add(new(MismatchKind.Unclear, path.Site, path.Node, Totals.NoRecount) { HasUpdate = true });
     }
 
     /// <summary>A store into an element that is in a collection may change its size.</summary>
@@ -393,23 +390,33 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             ? mismatch.Undecided(Remedy.ShareSize.For("a constant in the amount may be for something else"))
             : mismatch;
 
-    /// <summary>A copy such as <c>_queue.UnorderedItems.ToList()</c> may seem empty to a path on which its collection is not.</summary>
-    private Mismatch ConfirmClearing(Mismatch mismatch) =>
-        mismatch is not { Kind: MismatchKind.Fault, Change: ChangeKind.Cleared } ? mismatch
-        : _refilled.Contains(mismatch.Site)
-            ? mismatch.Undecided(Remedy.ChangeBoth.For("the same elements may be inserted again"))
-        : _subtractedUnseen.Contains(mismatch.Site) ? mismatch.Undecided(s_noTotal)
-        : mismatch;
-
     /// <summary>With several measures, the path may have subtracted the total through a mirror of the cleared collection.</summary>
     private bool MaySubtractAll(PathRun path, Value amount, Field cleared)
     {
+        if (IsOfSeparateCollection(path, amount, cleared))
+            return false;
+
         var mayBeSubtraction = path.Facts.RangeOf(amount) is not { Min: >= 0, Max: > 0 };
         var isOfOneElement =
             amount.Terms is [_, ..] terms
             && terms.SelectMany(term => term.Symbol.Inputs).All(input => input.Root.Field == cleared);
         return (mayBeSubtraction && !isOfOneElement && !amount.Equals(Value.Zero))
             || (measures.Count > 1 && Shrunk.Count > 1);
+    }
+
+    /// <summary>Whether an amount measures only elements of collections that are counted in addition to the cleared one.</summary>
+    private bool IsOfSeparateCollection(PathRun path, Value amount, Field cleared)
+    {
+        var sources = amount
+            .Terms.SelectMany(term => term.Symbol.Inputs)
+            .Select(size => path.Explorer.Options.Counter!.CollectionAround(path.State, size))
+            .ToList();
+        return sources is not []
+            && IsAlwaysMeasured(cleared)
+            && sources.TrueForAll(source => source != cleared && IsAlwaysMeasured(source));
+
+        bool IsAlwaysMeasured(Field? collection) =>
+            collection is not null && measures.TrueForAll(measure => measure.SizeIn(collection) is not null);
     }
 
     /// <summary>The counter is right, and a collection with the same elements is empty. So nothing is left to subtract.</summary>
@@ -425,13 +432,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (clearing.Entry is { } list && IsStillHeld(path, [list]))
             path.State.Tally = path.State.Tally.With(TallyFlags.UsesSubtractedList);
 
-        var holders = amount.Terms.SelectMany(term => term.Symbol.Inputs).SelectMany(input => input.Holders);
-        var isOfOtherSequence = holders.Any(item =>
-            item is { Field: null, Source: not SymbolSource.Size, Parent: { } copy }
-            && path.Explorer.Options.Counter!.CollectionOf(path.State, copy) is null
-        );
-        if (isOfOtherSequence)
-            _subtractedUnseen.Add(clearing.Site);
+        _clearings.NoteTotal(path, amount, clearing);
 
         // The number of elements gives the total if all have one size. A mirror may have given it already.
         var needsSum = measures.TrueForAll(measure =>
@@ -439,7 +440,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         );
         if (needsSum && !totals.MayBeTotal(path, amount))
             _mismatches.Add(
-                new(MismatchKind.Unclear, clearing.Site, path.Node, s_noTotal)
+                new(MismatchKind.Unclear, clearing.Site, path.Node, ClearingDoubts.NoTotal)
                 {
                     HasUpdate = true,
                     Change = clearing.Kind,

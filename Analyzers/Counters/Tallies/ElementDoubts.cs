@@ -9,18 +9,32 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
 {
     private readonly Value _element = change.ElementIn(path.State);
 
+    private List<SampledChange> CountedChanges =>
+        Measures.SizedChanges(samples).FindAll(other => other.Collection == change.Collection);
+
     /// <summary>Null if the element has that size.</summary>
     public Reason? Find() =>
         FailsTestOfUpdates() ? Remedy.SplitCollection.For("the size of the element is counted only if it passes a test")
         : MayBeOfOtherClass() ? Remedy.ShareSize.For("the size of the element depends on its class")
+        : MayBeMissing() ? Remedy.LookUpKey.For("a null value may only mean that its key is missing")
         : null;
+
+    /// <summary>
+    /// <c>map.TryGetValue(key, out var old); if (old is not null) _bytes -= SizeOf(old);</c>. Where the key has a size too, a null value
+    /// may be a tombstone that must be subtracted.
+    /// </summary>
+    private bool MayBeMissing() =>
+        change is { Kind: ChangeKind.Removed, Collection.IsDictionary: true }
+        && _element is Symbol
+        && path.State.IsNull(_element)
+        && !CountedChanges.Exists(other => other.Sizes.Exists(size => size.Reads.HasFlag(EntryParts.Key)));
 
     /// <summary>Every update is under a test that this element has failed, such as <c>if (!item.IsPinned)</c>.</summary>
     private bool FailsTestOfUpdates()
     {
         var tests = PathTests.OfElement(path, new(path, change.Collection, change.Entry!));
-        var counted = Measures.SizedChanges(samples).FindAll(other => other.Collection == change.Collection);
-        return counted is not [] && counted.TrueForAll(other => other.Tests.Excludes(tests));
+
+        return CountedChanges is [_, ..] counted && counted.TrueForAll(other => other.Tests.Excludes(tests));
     }
 
     /// <summary>A size such as <c>put.Data.Length</c> holds for one class. Code that drops any element without a look is still wrong.</summary>

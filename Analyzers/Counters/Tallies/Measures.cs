@@ -7,6 +7,8 @@ internal sealed class Measure(Dictionary<Field, SizeFormula> sizes)
 {
     public IEnumerable<Field> Collections => sizes.Keys;
 
+    public string Text => string.Join(", ", sizes.Select(size => $"{size.Key.Name}: {size.Value.Text}"));
+
     public SizeFormula? SizeIn(Field collection) => sizes.TryGetValue(collection, out var size) ? size : null;
 
     public Measure With(Field collection, SizeFormula size) => new(new(sizes) { [collection] = size });
@@ -22,7 +24,7 @@ internal sealed class Measure(Dictionary<Field, SizeFormula> sizes)
 /// </remarks>
 internal static class Measures
 {
-    private const int MaxCount = 8;
+    public const int MaxCount = 8;
 
     /// <summary>Empty if the counter measures no collection.</summary>
     public static List<Measure> From(List<SizeSample> samples)
@@ -53,6 +55,9 @@ internal static class Measures
 
         return collections.Count == 0 ? [] : measures;
     }
+
+    public static List<Measure> Distinct(IEnumerable<Measure> measures) =>
+        [.. measures.GroupBy(measure => measure.Text, (_, same) => same.First())];
 
     public static List<SampledChange> SizedChanges(List<SizeSample> samples) =>
         [.. samples.SelectMany(sample => sample.Changes).Where(HasOwnSize)];
@@ -96,13 +101,15 @@ internal static class Measures
     /// <summary>The plainest insertion decides. The last criterion only makes the choice independent of the order of the members.</summary>
     private static List<SizeFormula> SizesOf(Field collection, List<SizeSample> samples)
     {
+        // A later stage has no insertion with an amount. Its elements bring the overhead that they got in an earlier one.
+        var addsOverhead = SizedChanges(samples).Exists(change => change is { IsInsertion: true, HasConstant: true });
         var ranked = (
             from sample in samples
             from change in sample.Changes
             where change.Collection == collection && HasOwnSize(change)
-            orderby change.IsInsertion descending, sample.HasOverhead, sample.Changes.Count, TermsOf(
-                change
-            ) descending, change.Sizes[0].Text
+            let fitsInsertions = change.IsInsertion || change.HasConstant == addsOverhead
+            let plainness = (change.IsInsertion, !sample.HasOverhead, fitsInsertions, -sample.Changes.Count)
+            orderby plainness descending, TermsOf(change) descending, change.Sizes[0].Text
             select change
         ).ToList();
         var fuller = ranked.Find(other => ranked[0].MayHideLength && TermsOf(other) > TermsOf(ranked[0]));

@@ -6,14 +6,15 @@ namespace MemTrace.Analyzers.Counters.Tallies;
 
 /// <summary>Finds the other fields of an object that get the bytes of measured elements, or that those come from.</summary>
 /// <param name="measures">The sizes that are known so far.</param>
+/// <param name="stages">The fields that have those only from moves. Another move may give them a further size.</param>
 /// <param name="containers">The fields whose objects have collections inside.</param>
-internal sealed class MoveSampler(List<Measure> measures, List<Field> containers) : CounterWatch
+internal sealed class MoveSampler(List<Measure> measures, List<Field> stages, List<Field> containers) : CounterWatch
 {
     /// <summary>The result types of the calls that get a measured element, and may return it in another form.</summary>
     private readonly HashSet<IrType?> _derived = [];
 
     /// <summary>The size that a moved element has in the other field: <c>item.Job.Length</c> after <c>Enqueue((due, job))</c>.</summary>
-    public List<(Field Field, Measure Measure, SizeFormula Size)> Sizes { get; } = [];
+    public List<(Field Field, SizeFormula Size)> Sizes { get; } = [];
 
     /// <summary>The fields that get the bytes in a form for which no size is known.</summary>
     public HashSet<Field> Unsized { get; } = [];
@@ -96,7 +97,7 @@ internal sealed class MoveSampler(List<Measure> measures, List<Field> containers
 
     private void TransferSize(PathRun path, ElementChange measured, ElementChange other)
     {
-        if (IsMeasured(other.Collection))
+        if (IsMeasured(other.Collection) && !stages.Contains(other.Collection))
             return;
         Sizes.AddRange(
             from measure in measures
@@ -104,7 +105,7 @@ internal sealed class MoveSampler(List<Measure> measures, List<Field> containers
             where amount is not null
             from size in new EntryReader(path, other.Collection, other.Entry!).FormulasFor(amount)
             where size.DependsOnEntry && !size.Reads.HasFlag(EntryParts.InnerItem)
-            select (other.Collection, measure, size)
+            select (other.Collection, size)
         );
     }
 
@@ -133,7 +134,7 @@ internal sealed class MoveSampler(List<Measure> measures, List<Field> containers
 
         ElementChange RemovalOf(Symbol found)
         {
-            var collection = found.Field ?? scope.CollectionOf(state, found.Parent!)!;
+            var collection = scope.CollectionAround(state, found)!;
             var isEntry = found.Parent is null || collection.IsDictionary;
             return new(collection, isEntry ? found : EntryFor(state, found), ChangeKind.Removed, path.Site);
         }

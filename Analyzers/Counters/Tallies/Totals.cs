@@ -8,6 +8,10 @@ namespace MemTrace.Analyzers.Counters.Tallies;
 /// <param name="runningTotals">The fields to which the members add amounts, beside the counter.</param>
 internal sealed class Totals(HashSet<Field> runningTotals)
 {
+    public static readonly Reason NoRecount = Remedy.ChangeBoth.For(
+        "it is assigned a value that may not be the size of all elements"
+    );
+
     /// <summary>Whether an amount comes from the elements or from a sum of them. A constant or the number of elements does not.</summary>
     public bool MayBeTotal(PathRun path, Value amount)
     {

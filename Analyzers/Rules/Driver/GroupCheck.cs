@@ -154,9 +154,11 @@ internal sealed class GroupCheck
                 .Select(same => same.First())
         )
         {
-            var reports = Rules
-                .CopiesKeptBy(release.Copy.Origin.Source)
-                .Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
+            var kept = Rules.CopiesKeptBy(release.Copy.Origin.Source).ToList();
+            if (MovesBetweenTraces(kept))
+                continue;
+
+            var reports = kept.Where(copy => copy.Trace is not null || copy.Origin.Source != copy.KeptBy)
                 .Select(copy => copy.Trace)
                 .ToList();
             if (reports.Count > 0 && reports.TrueForAll(other => other?.Field is not null && other.DiffersFrom(trace)))
@@ -166,6 +168,18 @@ internal sealed class GroupCheck
                     Reason = TraceCheck.Contrast(reports[0]!, trace),
                 };
         }
+    }
+
+    /// <summary>
+    /// A member reports the content of a field to a trace that no new copy goes to. So its object passes through stages, and may be in
+    /// the trace of any of them.
+    /// </summary>
+    private static bool MovesBetweenTraces(List<Obligation> kept)
+    {
+        var traces = kept.Where(copy => copy.Trace is not null)
+            .ToLookup(copy => copy.Origin.Source == copy.KeptBy, copy => copy.Trace!.Field);
+        var (ofContent, ofNewCopies) = (traces[true], traces[false]);
+        return ofContent.Except(ofNewCopies).Any();
     }
 
     /// <summary>A plain copy that stays counted is checked further only in a collection that a counter measures.</summary>

@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Paths.Execution;
 /// <param name="Collections">The collection that each field stands for. A field may have a view of another one.</param>
 internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Field> Collections)
 {
+    public static readonly Reason LeaseMayUpdate = Remedy.ChangeBoth.For("the disposal of a lease may update it");
+
     private static readonly Field s_movesReported = new("<moves reported>") { Kind = FieldKind.ReadOnly };
 
     public List<CountedNesting> Nestings { get; init; } = [];
@@ -86,6 +88,10 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
             holder is { Parent: null, Field: not null }
             || (holder is { Parent: { } list, Field: null } && CollectionOf(state, list) is not null)
         );
+
+    /// <summary>The collection of that entry, or null.</summary>
+    public Field? CollectionAround(State state, Symbol value) =>
+        EntryAround(state, value) is { } entry ? entry.Field ?? CollectionOf(state, entry.Parent!) : null;
 
     /// <summary>Whether a value is one of the collections, or a list that is an element. Its length may be the size then.</summary>
     public bool MayDecideCount(State state, Symbol value) =>
