@@ -139,6 +139,9 @@ internal sealed class Fault
     public static bool IsHolderFinding(Diagnostic diagnostic) =>
         diagnostic.Id != Descriptors.MT1007BorrowKept.Id && diagnostic.Properties.ContainsKey(FindingProperties.Holder);
 
+    public static bool HaveSameHolder(Diagnostic one, Diagnostic other) =>
+        one.Properties.TryGetValue(FindingProperties.Holder, out var holder) && other.Properties.Contains(FindingProperties.Holder, holder);
+
     /// <summary>The same finding, seen from a parameter or an expression that the copy reaches later.</summary>
     public Fault In(SyntaxNode place) => new(Source, Diagnostic, Node, place, CancellationToken) { Traces = Traces };
 

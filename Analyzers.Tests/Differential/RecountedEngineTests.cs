@@ -20,4 +20,32 @@ public sealed class RecountedEngineTests
         var repaired = all.Where(one => one.Outcome == EngineOutcome.Repaired).SelectMany(one => one.Verdict.Warnings);
         Assert.Superset(new HashSet<string> { "MT1007", "MT1010", "MT2008" }, repaired.ToHashSet());
     }
+
+    /// <summary>Shapes that few seeds have. A change to the generator needs new seeds for them.</summary>
+    [Theory]
+    [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Repaired))]
+    [InlineData(228, "the disposal has the same wrong amount", nameof(EngineOutcome.Refused))]
+    [InlineData(251, "a stored cost is assigned to the counter", nameof(EngineOutcome.Undecided))]
+    [InlineData(254, "elements move to a field with its own count", nameof(EngineOutcome.Repaired))]
+    [InlineData(581, "a move replaces another element", nameof(EngineOutcome.Refused))]
+    [InlineData(840, "a record moves between two counters", nameof(EngineOutcome.Repaired))]
+    [InlineData(893, "a count passes through a stage without updates", nameof(EngineOutcome.Refused))]
+    [InlineData(998, "a constant is added to a trace for each element", nameof(EngineOutcome.Undecided))]
+    [InlineData(1005, "the sum of one field is beside the clearing of another", nameof(EngineOutcome.Repaired))]
+    [InlineData(1033, "a guessed size would make the counter undecided", nameof(EngineOutcome.Refused))]
+    [InlineData(1066, "a second read gives the element that moves", nameof(EngineOutcome.Repaired))]
+    [InlineData(1121, "leases are disposed in a copy of their queue", nameof(EngineOutcome.Repaired))]
+    [InlineData(1311, "the removals from a later stage disagree", nameof(EngineOutcome.Repaired))]
+    [InlineData(1383, "a stage has both a cost and a length", nameof(EngineOutcome.Repaired))]
+    [InlineData(1424, "the only addition is an assignment", nameof(EngineOutcome.Undecided))]
+    [InlineData(1707, "an uncounted field is subtracted already", nameof(EngineOutcome.Refused))]
+    public async Task RareShape_IsAccepted_AndItsTwinGetsNoWrongFix(int seed, string shape, string outcomeOfTwin)
+    {
+        LongTests.SkipUnlessEnabled();
+
+        EngineJudgement[] pair = await EngineJudgement.OfSeedAsync(seed);
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"{shape}\n{pair[0]}\n{pair[1]}");
+        Assert.Equal([nameof(EngineOutcome.Accepted), outcomeOfTwin], pair.Select(one => $"{one.Outcome}"));
+    }
 }

@@ -14,7 +14,11 @@ internal static class SurveyPrograms
     }
 
     public static IEnumerable<int> Numbers(int defaultCount) =>
-        Enumerable.Range(Setting("MEMTRACE_SURVEY_FIRST", 0), Setting("MEMTRACE_SURVEY_PROGRAMS", defaultCount));
+        Environment
+            .GetEnvironmentVariable("MEMTRACE_SURVEY_NUMBERS")
+            ?.Split(',')
+            .Select(number => int.Parse(number, CultureInfo.InvariantCulture))
+        ?? Enumerable.Range(Setting("MEMTRACE_SURVEY_FIRST", 0), Setting("MEMTRACE_SURVEY_PROGRAMS", defaultCount));
 
     private static int Setting(string name, int otherwise) =>
         Environment.GetEnvironmentVariable(name) is { } value

@@ -250,6 +250,50 @@ public sealed class FixSafetyTests
         Assert.Contains("may subtract the same element", Assert.Single(await FixRefusals.OfAsync(workspace, "MT2008")));
     }
 
+    [Theory]
+    [InlineData("_gauge.Raise(frame);", "", "the fix cannot tell how to write an update of '_gauge'")]
+    [InlineData(
+        "_bytes += frame.Length;",
+        "_bytes -= old.Length; _bytes -= old.Length;",
+        "no single new or corrected update"
+    )]
+    public async Task CounterWithoutAnEdit_GivesItsCause(string add, string subtract, string cause)
+    {
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([
+            $$"""
+            public class C
+            {
+                private readonly Dictionary<int, byte[]> _items = [];
+                private readonly Gauge _gauge = new();
+                [CountsMemory] private long _bytes = 0;
+
+                public long Bytes => _bytes;
+                public void Put(int id, byte[] frame)
+                {
+                    if (_items.TryGetValue(id, out var old)) { {{subtract}} }
+                    {{add}}
+                    _items[id] = frame;
+                }
+
+                public void Drop(int id) { if (_items.Remove(id, out var frame)) {{add.Replace(
+                    "Raise",
+                    "Lower"
+                ).Replace('+', '-')}} }
+            }
+
+            internal sealed class Gauge
+            {
+                [CountsMemory] private long _total;
+
+                public void Raise(byte[] frame) => _total += frame.Length;
+                public void Lower(byte[] frame) => _total -= frame.Length;
+            }
+            """,
+        ]);
+
+        Assert.StartsWith(cause, Assert.Single(await FixRefusals.OfAsync(workspace, "MT2008")));
+    }
+
     private static async Task AssertCountedDuringWritesAsync(FixWorkspace workspace)
     {
         await workspace.FormatAllAsync();

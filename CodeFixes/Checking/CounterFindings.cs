@@ -10,6 +10,9 @@ namespace MemTrace.CodeFixes.Checking;
 /// </summary>
 internal static class CounterFindings
 {
+    public const string NoUpdateHelps =
+        "no single new or corrected update makes the counter match. Look for one that runs twice, or on a path without its element.";
+
     /// <summary>The class and the name of the counter that an MT2008 is about. Null for any other finding.</summary>
     public static (string? Class, string? Name)? CounterOf(Diagnostic finding)
     {

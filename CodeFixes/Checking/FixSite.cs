@@ -71,15 +71,12 @@ internal sealed class FixSite
         if (Candidate!.Edit.WritesWholeCount)
             return IsAboutSameHolder(doubt);
 
-        var namesCounter =
-            doubt.Properties.Contains(FindingProperties.Subject, nameof(SubjectKind.Counter))
-            && doubt.Properties.ContainsKey(FindingProperties.Local);
-        return namesCounter || CounterFindings.CounterOf(Finding!) is null;
+        // A doubt about a copy or another counter cannot hide a finding of this counter.
+        var counter = CounterFindings.CounterOf(Finding!);
+        return counter is null || doubt.Properties.Contains(FindingProperties.Local, counter.Value.Name);
     }
 
-    public bool IsAboutSameHolder(Diagnostic other) =>
-        Finding!.Properties.TryGetValue(FindingProperties.Holder, out var holder)
-        && other.Properties.Contains(FindingProperties.Holder, holder);
+    public bool IsAboutSameHolder(Diagnostic other) => Fault.HaveSameHolder(Finding!, other);
 
     /// <summary>An MT5001 without an acquisition is about every copy of its member.</summary>
     private bool LeavesCopyUnchecked(Diagnostic old) =>
@@ -129,7 +126,7 @@ internal sealed class FixSite
     {
         if (Candidate!.Proposal.MayTakeSeveral && _steps + 1 < MaximumSteps && HasOtherPath(left))
             _firstStep ??= Candidate with { IsStep = true };
-        Reject($"{left.Id} would remain.");
+        Reject(CounterFindings.CounterOf(left) is null ? $"{left.Id} would remain." : CounterFindings.NoUpdateHelps);
     }
 
     /// <summary>Continues in the edited document, with what is left of the finding there.</summary>

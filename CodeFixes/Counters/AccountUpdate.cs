@@ -60,6 +60,14 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
                 )
             );
 
+    /// <summary>The <c>item.Length</c> of <c>batch.Sum(item =&gt; item.Length)</c>, or null.</summary>
+    public ExpressionSyntax? SummandIn(Fault fault) =>
+        Amount
+            is InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: LambdaExpressionSyntax selector }] }
+        && fault.SymbolOf(Amount) is { Name: nameof(Enumerable.Sum), ContainingType.Name: nameof(Enumerable) }
+            ? selector.ExpressionBody
+            : null;
+
     public SourceEdit ReplaceAmount(SourceEdit edit, string amount) =>
         edit.Replace(
             Amount,

@@ -14,12 +14,13 @@ internal static class ChangeCount
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault, Func<Account, bool> isMeant) =>
         from change in ChangeAt(fault)
-        from account in AccountsOf(fault)
+        from pairing in Pairing.AllIn(fault)
+        let account = pairing.Account
         where isMeant(account)
         select new FixProposal(
             $"Update '{account.Name.TextWithCategory}'",
             "MemTrace.MT2008.Update",
-            Edits(fault, change, new(fault, account))
+            Edits(fault, change, pairing)
         );
 
     private static IEnumerable<CollectionChange> ChangeAt(Fault fault)
@@ -32,9 +33,6 @@ internal static class ChangeCount
             );
     }
 
-    private static IEnumerable<Account> AccountsOf(Fault fault) =>
-        fault.Updates.GroupBy(update => update.Account.Name, (_, same) => same.First().Account);
-
     private static IEnumerable<SourceEdit> Edits(Fault fault, CollectionChange change, Pairing pairing)
     {
         var hasNoUpdate = fault.Property(FindingProperties.Uncounted) is not null;
@@ -42,6 +40,14 @@ internal static class ChangeCount
         // A second update beside one of the wrong account would hide the finding, and leave that account wrong.
         if (hasNoUpdate && StrayUpdates(fault, change, pairing.Account).ToList() is [_, ..] strays)
             return strays.Select(stray => Redirect(fault, stray, pairing.Account)).OfType<SourceEdit>();
+
+        if (!hasNoUpdate && SameMistakeInDisposal(fault, change, pairing) is { } last)
+        {
+            fault.Refuse(
+                $"'{OneLine.Of(last.Node)}' does not subtract the size that is added either. Decide which size is right, and use it everywhere."
+            );
+            return [];
+        }
 
         // A wrong guess makes a counter undecided, so the check refuses it. A trace would be silent.
         var mayGuess = pairing.Account is CounterAccount;
@@ -51,7 +57,10 @@ internal static class ChangeCount
         else if (hasNoUpdate && !sizes.Any())
             sizes = OnlySize(fault, change, pairing.Account);
 
-        if (!sizes.Any() && AccountsOf(fault).Count(other => other.Name.Text == pairing.Account.Name.Text) == 1)
+        if (
+            !sizes.Any()
+            && Pairing.AllIn(fault).Count(other => other.Account.Name.Text == pairing.Account.Name.Text) == 1
+        )
             fault.Refuse(
                 $"no update shows the size of an element of '{change.Store.Name}'. Compute each amount from the element alone, or correct the update by hand."
             );
@@ -77,10 +86,28 @@ internal static class ChangeCount
             select writer.Finish();
     }
 
+    /// <summary>A counter ends with its object, so its disposal gets no finding. A fix of all findings would leave that amount wrong.</summary>
+    private static AccountUpdate? SameMistakeInDisposal(Fault fault, CollectionChange change, Pairing pairing)
+    {
+        if (pairing.Account is not CounterAccount || pairing.SizesIn(change.Store).FirstOrDefault() is not { } added)
+            return null;
+
+        var subtractions =
+            from removal in fault.ChangesOf(change.Store)
+            where DisposeMethod.AllIn(fault).Exists(method => method.Contains(removal.Node))
+            from update in pairing.UpdatesOf(removal, adds: false)
+            select update;
+        return subtractions.FirstOrDefault(update =>
+            SizesIn(fault, change, update.SummandIn(fault) ?? update.Amount, update.Minus)
+                .Any(size => !size.IsSameAs(added))
+        );
+    }
+
     private static IEnumerable<AccountUpdate> StrayUpdates(Fault fault, CollectionChange change, Account right) =>
-        AccountsOf(fault)
-            .Where(other => other.Name != right.Name)
-            .Select(other => new Pairing(fault, other).StrayUpdateOf(change))
+        Pairing
+            .AllIn(fault)
+            .Where(other => other.Account.Name != right.Name)
+            .Select(other => other.StrayUpdateOf(change))
             .OfType<AccountUpdate>();
 
     /// <summary>Null for a trace, because the check of the fix would not notice if that trace needed the update.</summary>
@@ -96,7 +123,7 @@ internal static class ChangeCount
     private static IEnumerable<ElementSize> GuessedSizes(Fault fault, CollectionChange change, Account account) =>
         fault
             .UpdatesOf(account)
-            .SelectMany(update => SizesIn(fault, change, update.Amount, update.Minus))
+            .SelectMany(update => SizesIn(fault, change, update.SummandIn(fault) ?? update.Amount, update.Minus))
             .Concat(PlainSizes.Of(ElementSize.Value, change.ValueType) is { } length ? [new(length)] : []);
 
     /// <summary>It is no guess if each call of the budget has the same category, and the same function of such an element as its amount.</summary>

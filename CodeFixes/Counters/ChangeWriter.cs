@@ -81,7 +81,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         var amount = size.For(change.Key?.ToString(), element.ToString());
         if (Bodies.Around(element) == Bodies.Around(update.Node))
             update.ReplaceAmount(edit, amount);
-        else if (SummandOf(update.Amount) is { } summand && size.Uses(ElementSize.Key) == 0)
+        else if (update.SummandIn(fault) is { } summand && size.Uses(ElementSize.Key) == 0)
             edit.Replace(summand, amount);
         else
             return false;
@@ -171,14 +171,6 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
                 )
                     is not null
             );
-
-    /// <summary>The <c>item.Length</c> of <c>batch.Sum(item =&gt; item.Length)</c>, or null.</summary>
-    private ExpressionSyntax? SummandOf(ExpressionSyntax amount) =>
-        amount
-            is InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: LambdaExpressionSyntax selector }] }
-        && fault.SymbolOf(amount) is { Name: nameof(Enumerable.Sum), ContainingType.Name: nameof(Enumerable) }
-            ? selector.ExpressionBody
-            : null;
 
     /// <summary>An element that is being sent has left the field, and is still counted.</summary>
     private bool CountsNothingBut(ISymbol store) =>

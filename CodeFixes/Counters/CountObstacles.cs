@@ -1,4 +1,6 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Sizes;
@@ -33,6 +35,9 @@ internal static class CountObstacles
         if (CountedSource(fault, fields) is { } source)
             return $"an element that comes from '{source.Name}' is still counted, and would be counted twice. Subtract it by hand, where it leaves '{store}'.";
 
+        if (!fields.Exists(pairing.Follows) && SubtractionOfElement(fault, changes) is { } old)
+            return $"'{OneLine.Of(old.Node)}' subtracts an element of '{store}' already. Add its size to '{old.Account.Name.Text}' by hand.";
+
         // An update that belongs to no change may be the one for a removal. A second subtraction would make a trace throw.
         if (
             pairing.HasLooseSubtraction
@@ -46,6 +51,17 @@ internal static class CountObstacles
         return null;
     }
 
+    /// <summary>A subtraction from any account that measures a removed element, and undoes no addition of its own function.</summary>
+    private static AccountUpdate? SubtractionOfElement(Fault fault, List<CollectionChange> changes) =>
+        (
+            from removal in changes
+            where removal is { Removes: true, Inserts: false }
+            let element = new RemovedElement(fault, removal)
+            from update in fault.Updates
+            where !update.Adds && element.IsReadBy(update.Amount) && !UpdateObstacles.UndoesAddition(fault, update)
+            select update
+        ).FirstOrDefault();
+
     /// <summary>Whether a use of a field is in a <c>[CountsMemory]</c> getter, a gauge or a watch.</summary>
     private static bool IsInTotal(Fault fault, ExpressionSyntax use) =>
         use.Ancestors()
@@ -56,27 +72,43 @@ internal static class CountObstacles
                         is { } total
                         && Accounts.IsCounter(fault, total),
                     InvocationExpressionSyntax call => fault.SymbolOf(call)
-                        is { Name: "Gauge" or "Watch", ContainingNamespace.Name: nameof(MemTrace) },
+                        is { Name: TraceMembers.Gauge or TraceMembers.Watch } method
+                        && TraceMembers.IsTrace(method.ContainingType),
                     _ => false,
                 }
             );
 
-    /// <summary>A counted field whose elements move to one of the fields, on a path without a subtraction.</summary>
+    /// <summary>A counted field whose elements reach one of the fields without a subtraction, directly or through other fields.</summary>
     private static ISymbol? CountedSource(Fault fault, List<ISymbol> fields) =>
-        (
-            from insertion in fields.SelectMany(fault.ChangesOf)
-            from removal in fault.Changes
-            where
-                insertion.Inserts && removal.Removes && !fields.Contains(removal.Store, SymbolEqualityComparer.Default)
-            let order = CodeOrder.Around(fault, insertion.Node)
-            where
-                order.IsBefore(removal.Node, insertion.Node)
-                && new RemovedElement(fault, removal).IsReadBy(insertion.Value!)
-            from updates in fault.Updates.GroupBy(update => update.Account.Name)
-            where new Pairing(fault, updates.First().Account).Follows(removal.Store)
-            where !updates.Any(update => !update.Adds && order.ShareAPath(update.Node, insertion.Node))
-            select removal.Store
-        ).FirstOrDefault();
+        Pairing
+            .AllIn(fault)
+            .SelectMany(pairing =>
+                Graphs
+                    .Closure(fields, field => SourcesWithoutSubtraction(fault, pairing, field))
+                    .Skip(fields.Count)
+                    .Where(pairing.Follows)
+            )
+            .FirstOrDefault();
+
+    private static IEnumerable<ISymbol> SourcesWithoutSubtraction(Fault fault, Pairing pairing, ISymbol target) =>
+        from insertion in fault.ChangesOf(target)
+        from removal in fault.Changes
+        where insertion.Inserts && removal.Removes
+        let order = CodeOrder.Around(fault, insertion.Node)
+        where order.IsBefore(removal.Node, insertion.Node)
+        let element = new RemovedElement(fault, removal)
+        where element.IsReadBy(insertion.Value!)
+        let subtractions = fault
+            .UpdatesOf(pairing.Account)
+            .Where(update => !update.Adds && element.IsReadBy(update.Amount))
+            .Union(pairing.UpdatesOf(removal, adds: false))
+            .Select(update => update.Node)
+            .ToList()
+        let isSubtractedAround = subtractions.Exists(code =>
+            order.IsBefore(code, removal.Node) || order.IsBefore(insertion.Node, code)
+        )
+        where !isSubtractedAround && order.Leads(removal.Node, insertion.Node, stops: subtractions)
+        select removal.Store;
 
     /// <summary>An assignment to a buffer of an element. One that only prepares the element for its insertion is harmless.</summary>
     private static ExpressionSyntax? LateBuffer(Fault fault, StoredCopy stored, List<ISymbol> fields) =>

@@ -105,6 +105,14 @@ internal sealed record ElementSize(string Text)
     /// <summary>How often the size reads <see cref="Key"/> or <see cref="Value"/>.</summary>
     public int Uses(string part) => SyntaxFactory.ParseTokens(Text).Count(token => token.Text == part);
 
+    /// <summary>A sum often casts its terms to <c>long</c>. That gives the same size.</summary>
+    public bool IsSameAs(ElementSize other) => WithoutCasts() == other.WithoutCasts();
+
+    private string WithoutCasts() =>
+        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text).NormalizeWhitespace(), part =>
+            (part as CastExpressionSyntax)?.Expression.ToString()
+        );
+
     public string For(string? key, string value) =>
         Expressions.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch
             {

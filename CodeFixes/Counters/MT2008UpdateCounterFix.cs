@@ -1,4 +1,5 @@
 using System.Composition;
+using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 
@@ -8,8 +9,16 @@ namespace MemTrace.CodeFixes.Counters;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT2008UpdateCounterFix)), Shared]
 public sealed class MT2008UpdateCounterFix() : MemTraceFix("MT2008")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
-        ChangeCount.Proposals(fault, account =>
-            account.Name.Text.Split('.')[^1] == fault.Local || account is TraceAccount { IsOwn: true }
-        );
+    private protected override IEnumerable<FixProposal> Propose(Fault fault)
+    {
+        var proposals = ChangeCount.Proposals(fault, IsMeant).ToList();
+        if (proposals is [])
+            fault.Refuse($"the fix cannot tell how to write an update of '{fault.Local}'. Correct the update by hand.");
+        else if (!proposals.Exists(proposal => proposal.Edits.Any()))
+            fault.Refuse(CounterFindings.NoUpdateHelps);
+        return proposals;
+
+        bool IsMeant(Account account) =>
+            account.Name.Text.Split('.')[^1] == fault.Local || account is TraceAccount { IsOwn: true };
+    }
 }

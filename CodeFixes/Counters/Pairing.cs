@@ -22,13 +22,24 @@ internal sealed class Pairing(Fault fault, Account account)
         where
             (update.Adds ? change.Inserts : change.Removes) && Bodies.Around(change.Node) == Bodies.Around(update.Node)
         where !ElementSize.IsOfOtherElement(fault, change, update)
-        where !RunningTotal.IsOfOtherFields(fault, update.Amount, change.Store)
+        where
+            !RunningTotal.IsOfOtherFields(fault, update.Amount, change.Store)
+            && !IsSumOfOtherField(fault, update, change.Store)
         orderby Distance(update, change), Math.Abs(change.Node.SpanStart - update.Node.SpanStart)
         group change by (Update: update, change.Store.Name) into near
         select (near.Key.Update, near.First()),
     ];
 
     public Account Account => account;
+
+    /// <summary>One for each account that the type updates.</summary>
+    public static List<Pairing> AllIn(Fault fault) =>
+        [
+            .. fault.Updates.GroupBy(
+                update => update.Account.Name,
+                (_, same) => new Pairing(fault, same.First().Account)
+            ),
+        ];
 
     /// <summary>The fields whose elements give the amounts of updates.</summary>
     public IEnumerable<ISymbol> Stores =>
@@ -114,6 +125,16 @@ internal sealed class Pairing(Fault fault, Account account)
             );
         return same.FindAll(other => !other.Adds) is [{ Statement.Parent.Parent: FinallyClauseSyntax }]
             && same.Count(other => other.Adds) + attempts.Count() == 1;
+    }
+
+    /// <summary><c>_bytes -= _pending.Sum(item =&gt; item.Length);</c> belongs to no <c>Clear</c> of another field, however near that is.</summary>
+    private static bool IsSumOfOtherField(Fault fault, AccountUpdate update, ISymbol store)
+    {
+        return update.SummandIn(fault) is not null
+            && !IsRead(store)
+            && fault.Changes.Exists(other => IsRead(other.Store));
+
+        bool IsRead(ISymbol field) => Expressions.UsesOf(fault, field).Any(update.Amount.Contains);
     }
 
     /// <summary>The length of the smallest piece of code that has both. A change on the other side of an <c>else</c> is farthest.</summary>

@@ -129,7 +129,9 @@ internal sealed class RemovedElement
         var symbol = code is ExpressionSyntax name
             ? _fault.SymbolOf(name)
             : _fault.Source.Model.GetDeclaredSymbol(code, _fault.CancellationToken);
-        var isNumber = symbol is ILocalSymbol local && PlainTypes.IsScalar(local.Type);
+        var isNumber =
+            ((symbol as ILocalSymbol)?.Type ?? (symbol as IParameterSymbol)?.Type) is { } type
+            && PlainTypes.IsScalar(type);
         return symbol is not null && !isNumber && Expressions.IsVariable(_fault, symbol) ? symbol : null;
     }
 

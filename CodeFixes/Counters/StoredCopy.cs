@@ -18,7 +18,7 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
     public static List<StoredCopy> AllOf(Fault fault) =>
         [.. Recipients.Of(fault).Prepend(fault).SelectMany(InFunction)];
 
-    /// <summary>The fields that get the copy, and those that their elements move to. Null if it may be in two of them at once.</summary>
+    /// <summary>The fields that get the copy, and those that their elements move to without a new count. Null if it may be in two of them at once.</summary>
     public static List<ISymbol>? FieldsOf(Fault fault, List<StoredCopy> insertions)
     {
         var changes = insertions.ConvertAll(stored => stored.Change);
@@ -30,13 +30,16 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
             var targets =
                 from removal in fault.ChangesOf(fields[i])
                 from insertion in fault.Changes
-                where IsMove(fault, removal, insertion)
+                where IsMove(fault, removal, insertion) && !HasAddition(fault, insertion)
                 select insertion.Store;
             fields = [.. fields.Union<ISymbol>(targets, SymbolEqualityComparer.Default)];
         }
 
         return fields;
     }
+
+    private static bool HasAddition(Fault fault, CollectionChange insertion) =>
+        Pairing.AllIn(fault).Exists(pairing => pairing.UpdatesOf(insertion, adds: true).Any());
 
     private static bool AreAlternatives(CollectionChange first, CollectionChange second) =>
         first.Node.Ancestors().First(outer => outer.Contains(second.Node))

@@ -12,7 +12,7 @@ namespace MemTrace.CodeFixes.Counters;
 internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
 {
     /// <summary>The code that adds to any account, or tries to.</summary>
-    private IEnumerable<SyntaxNode> Additions =>
+    private static IEnumerable<SyntaxNode> AdditionsIn(Fault fault) =>
         fault
             .Updates.Where(update => update.Adds)
             .Select(update => update.Node)
@@ -70,14 +70,15 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             .Where(update => !removal.Inserts && order.ShareAPath(update.Node, removal.Node));
         return paired.Concat(
             from update in fault.UpdatesOf(pairing.Account)
-            where !update.Adds && !UndoesAddition(update)
+            where !update.Adds && !UndoesAddition(fault, update)
             where element.IsReadBy(update.Amount) || element.Recipients.Any(call => Calls(call, update.Node))
             select update
         );
-
-        bool UndoesAddition(AccountUpdate update) =>
-            Additions.Any(addition => CodeOrder.Around(fault, update.Node).IsBefore(addition, update.Node));
     }
+
+    public static bool UndoesAddition(Fault fault, AccountUpdate subtraction) =>
+        AdditionsIn(fault)
+            .Any(addition => CodeOrder.Around(fault, subtraction.Node).IsBefore(addition, subtraction.Node));
 
     /// <summary>Another field that gets the removed element without an addition, here or in a method of the class.</summary>
     private ISymbol? UncountedTargetOf(CollectionChange removal, RemovedElement element) =>
@@ -86,7 +87,7 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             from store in StoresBy(recipient)
             where !SymbolFacts.Same(store.Field, removal.Store)
             let order = CodeOrder.Around(fault, store.Code)
-            where !Additions.Any(addition => order.ShareAPath(addition, store.Code))
+            where !AdditionsIn(fault).Any(addition => order.ShareAPath(addition, store.Code))
             select store.Field
         ).FirstOrDefault();
 

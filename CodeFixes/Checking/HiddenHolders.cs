@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Checking;
+
+/// <summary>A new count of one field can turn the warning of the next field into a doubt, though that field is as uncounted as before.</summary>
+internal static class HiddenHolders
+{
+    /// <param name="vanished">The findings that an edit has removed, and was not meant to fix.</param>
+    /// <param name="added">The new findings.</param>
+    /// <param name="changes">The edit.</param>
+    public static IEnumerable<Objection> Among(
+        IEnumerable<Diagnostic> vanished,
+        List<Diagnostic> added,
+        DiagnosticChanges changes
+    ) =>
+        from warning in vanished
+        where !IsDoubt(warning) && warning.Properties.Contains(FindingProperties.HolderKind, nameof(HolderKind.Field))
+        from doubt in added.Where(IsDoubt)
+        where Fault.HaveSameHolder(warning, doubt) || HasStoreOf(warning, changes.OldMember(doubt.Location))
+        let line = warning.Location.GetLineSpan().StartLinePosition.Line + 1
+        select new Objection(
+            doubt.Location,
+            $"it would hide the {warning.Id} at line {line}. Count that holder first."
+        );
+
+    private static bool IsDoubt(Diagnostic finding) => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id;
+
+    /// <summary>A counter's doubt about a store is shown in place of the holder's own.</summary>
+    private static bool HasStoreOf(Diagnostic warning, SyntaxNode member) =>
+        warning.AdditionalLocations is [.., var store]
+        && store.SourceTree == member.SyntaxTree
+        && member.Span.Contains(store.SourceSpan);
+}
