@@ -41,6 +41,7 @@ public sealed partial class SolutionFixTests
                 .Select(line => $"{line}".Trim())
                 .Where(line => line.Contains("Watch("))
         );
+        Assert.Equal(kind == "CountedCache", result.Notes.Any(note => note.Contains("give it a Gauge")));
     }
 
     [Fact]

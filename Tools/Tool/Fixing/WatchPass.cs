@@ -15,7 +15,7 @@ internal sealed class WatchPass(SolutionEdits edits)
     /// <summary>Each field that was tried, with what to say if its warning stays. None is tried twice.</summary>
     public Dictionary<WatchedField, string> Tried { get; } = [];
 
-    /// <summary>About the storage that could not be watched.</summary>
+    /// <summary>About the storage that could not be watched, or whose bytes may still be missing from the trace.</summary>
     public List<string> Notes { get; } = [];
 
     /// <summary>Returns the same solution if no field could be watched.</summary>
@@ -33,20 +33,31 @@ internal sealed class WatchPass(SolutionEdits edits)
                 && Tried.GetValueOrDefault(WatchedField.Of(holder.Symbol)) == StillReported
             from store in holder.Stores
             select store.Source;
-        var storage =
-            from stored in CacheStorage.UnwatchedOf([.. lenders], holders.NewGraph(default))
+        List<WatchedField> storage =
+        [
+            .. from stored in CacheStorage.UnwatchedOf([.. lenders], holders.NewGraph(default))
             let field = WatchedField.Of(stored.Field)
             where !Tried.ContainsKey(field)
             select field with
             {
                 Kind = stored.IsCounted ? WatchKind.CountedCache : WatchKind.Cache,
-            };
-        return await WatchAsync(solution, [.. storage], (field, reason) =>
+            },
+        ];
+        Notes.AddRange(
+            storage
+                .Where(field => field.Kind == WatchKind.CountedCache)
+                .Select(field =>
+                    $"'{NameOf(field)}' has its own count, so a watch adds none of its bytes. If that count is not in the trace yet, give it a Gauge."
+                )
+        );
+        return await WatchAsync(solution, storage, (field, reason) =>
             Notes.Add(
-                $"The holders are also charged for bytes that are still cached. '{field.Id.Split(':')[^1]}' cannot be watched, because {reason}"
+                $"The holders are also charged for bytes that are still cached. '{NameOf(field)}' cannot be watched, because {reason}"
             )
         );
     }
+
+    private static string NameOf(WatchedField field) => field.Id.Split(':')[^1];
 
     private Task<Solution> WatchAsync(
         Solution solution,
