@@ -27,7 +27,13 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
         var onPaths = gaps.Where(one => one.Gap == CountGap.None)
             .GroupBy(one => one.Count.Function, one => one.Count)
             .ToDictionary(fitting => fitting.Key, fitting => paths.GapOf([.. fitting], chain));
-        return gaps.ConvertAll(one => one.Gap == CountGap.None ? (one.Count, onPaths[one.Count.Function]) : one);
+        return gaps.ConvertAll(one => one.Gap == CountGap.None ? (one.Count, RemainingGapOf(one.Count)) : one);
+
+        // This doubt comes last, so that it takes no proved fault away.
+        CountGap RemainingGapOf(Count count) =>
+            onPaths[count.Function] == CountGap.None && CountTiming.MayEndBeforeLastUse(count, chain)
+                ? CountGap.MaybeEnded
+                : onPaths[count.Function];
     }
 
     private CountGap GapOf(Count count, Chain chain) =>
@@ -35,7 +41,6 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
         : CountTiming.IsRefused(count, chain) ? CountGap.Refused
         : IsLate(count, chain) ? CountGap.Late
         : !CountTiming.Lasts(count, chain) ? CountGap.Ended
-        : CountTiming.MayEndBeforeLastUse(count, chain) ? CountGap.MaybeEnded
         : ClaimOn(count, chain) ?? amounts.GapOf(count, counts.Along(chain), chain);
 
     private CountGap? ClaimOn(Count count, Chain chain)
