@@ -24,8 +24,27 @@ internal static class MemoryCopy
             [] when wait is not null => ("Hold a counted copy across the 'await'", ScopedCount.Key),
             _ => default((string?, string)),
         };
-        var edit = new SourceEdit(fault.Source).Replace(borrow, Expressions.AsOperand($"{borrow}") + ".ToArray()");
+        var copy = Expressions.AsOperand($"{borrow}") + ".ToArray()";
+
+        // A Debug build keeps each local alive across an 'await', so the copy replaces the borrow in its local where it can.
+        var edit =
+            key == ScopedCount.Key && LastReadOfLocal(fault, borrow) is { } read
+                ? new SourceEdit(fault.Source).InsertBefore(read, NewStatement.Line($"{borrow} = {copy};"))
+                : new SourceEdit(fault.Source).Replace(borrow, copy);
         return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true }];
+    }
+
+    /// <summary>The statement around a local's last read, if an assignment before it would change only that read.</summary>
+    private static StatementSyntax? LastReadOfLocal(Fault fault, ExpressionSyntax read)
+    {
+        if (
+            fault.SymbolOf(read) is not ILocalSymbol { IsRef: false, IsForEach: false } local
+            || StatementHost.Of(read, fault)?.Node is not StatementSyntax statement
+        )
+            return null;
+        var order = CodeOrder.Around(fault, read);
+        var isLast = Expressions.UsesOf(fault, local).All(use => use == read || order.IsBefore(use, statement));
+        return isLast && Effects.CanRunBefore(read, statement, fault.Source.Model) ? statement : null;
     }
 
     /// <summary>The borrow itself, or else the only view that the awaited call gets, as in <c>WriteAsync(entry.Data)</c>.</summary>
