@@ -860,3 +860,29 @@ namespace RestOfAPageIsNoSmallPiece.Faulty
         }
     }
 }
+
+namespace FileContentIsNoCopyOfItsPath.Correct
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        byte[] Get(int id);
+    }
+
+    public sealed class Loader(ICache cache)
+    {
+        private readonly List<byte[]> _files = [];
+        private readonly List<string> _texts = [];
+
+        public void Load(int id)
+        {
+            var name = Convert.ToHexString(cache.Get(id));
+            using var file = new FileStream(name, FileMode.Open);
+            var content = new byte[file.Length];
+            file.ReadExactly(content);
+            _files.Add(content);
+            using var reader = new StreamReader(name);
+            _texts.Add(reader.ReadToEnd());
+        }
+    }
+}
