@@ -7,9 +7,10 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Tells the objects of a class apart. A holder is a field, so all of them seem to have the payload.</summary>
-internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, Solver solver)
+internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, Solver solver, PassedFields passed)
 {
     private readonly Dictionary<AccessSlot, HashSet<FlowCall>> _callsThatFill = [];
+    private readonly Dictionary<AccessSlot, HashSet<ISymbol>> _filledTypes = [];
 
     /// <summary>What an entry refers to can be a part of its cache, such as a pool. It can also be a service that outlives the entry.</summary>
     public bool IsLinkedFromEntry(Chain chain) => solver.LinksCachedObjects(chain.Arrival.Step);
@@ -79,6 +80,41 @@ internal sealed class Instances(IReadOnlyList<Chain> chains, FlowGraph graph, So
             .Where(call => fills.Any(fill => SymbolFacts.Same(fill.Method, call.Method)))
             .ToList();
         return ownFills is [] || ownFills.Exists(fills.Contains) ? null : read.Syntax;
+    }
+
+    /// <summary>
+    /// <c>Map&lt;Page&gt;</c> and <c>Map&lt;Name&gt;</c> share their fields, but no object. The chain leaves one of them, and the bytes
+    /// were only seen to enter the other.
+    /// </summary>
+    public SyntaxNode? ReadOfOtherTypeArgument(Chain chain)
+    {
+        if (
+            chain.Start
+            is not HolderScope
+            {
+                Holder: { Field: { IsStatic: false, ContainingType: { IsGenericType: true } owner } } holder
+            }
+        )
+            return null;
+        if (chain.Exits.FirstOrDefault(IsOnClosedType) is not { } read)
+            return null;
+
+        var filledTypes = _filledTypes.GetOrCompute(holder, _ =>
+            new(
+                from store in chains
+                where store.Arrival.Field == holder && passed.HasPayloadAtStart(store)
+                from part in passed.HistoryOf(store)
+                from link in part.Links
+                where link is { Role: LinkRole.Call, Call: { } call } && IsOnClosedType(call)
+                select link.Call!.Method.ContainingType,
+                SymbolEqualityComparer.Default
+            )
+        );
+        return filledTypes.Count == 0 || filledTypes.Contains(read.Method.ContainingType) ? null : read.Syntax;
+
+        bool IsOnClosedType(FlowCall call) =>
+            SymbolFacts.Same(call.Method.ContainingType, owner)
+            && !call.Method.ContainingType.TypeArguments.Any(argument => argument is ITypeParameterSymbol);
     }
 
     /// <summary>The calls of a chain whose receiver is a field with an object of the holder's class.</summary>
