@@ -13,6 +13,8 @@ public sealed partial class SolutionFixTests
     /// <summary>Other code can change its queue, so it has no exact fix.</summary>
     private static readonly string s_openOutbox = Outbox.Replace("private readonly", "public readonly");
 
+    private static readonly string s_growingCache = Cache.Replace("LendsMemory", "LendsMemory(GrowingOnly = true)");
+
     [Theory]
     [InlineData("", "Cache")]
     [InlineData(
@@ -56,6 +58,58 @@ public sealed partial class SolutionFixTests
         Assert.Contains(".Gauge(this, static self => self.ItemsBytes);", $"{result.Files[0].After}");
         Assert.DoesNotContain("Watch", $"{result.Files[0].After}");
         Assert.Empty(result.UnreadCounters);
+    }
+
+    [Fact]
+    public async Task Watch_SkipsEachStageOfAPartlyCountedElement()
+    {
+        const string Link = """
+            public sealed record Frame(byte[] Body, byte[] Backup);
+
+            public sealed class Link(Cache cache)
+            {
+                public readonly Queue<Frame> Waiting = new(), Sent = new(), Retries = new();
+                public readonly List<byte[]> Log = new();
+
+                [MemTrace.CountsMemory]
+                private long _bytes;
+
+                public void Add(int key, int length)
+                {
+                    var body = new byte[length];
+                    _bytes += body.Length;
+                    Waiting.Enqueue(new Frame(body, cache.Get(key).ToArray()));
+                }
+
+                public void Note(int key) => Log.Add(cache.Get(key).ToArray());
+
+                public void Send() => Sent.Enqueue(Waiting.Dequeue());
+
+                public void Fail() => Retries.Enqueue(Sent.Dequeue());
+
+                public void Retry() => Sent.Enqueue(Retries.Dequeue());
+
+                public void Finish()
+                {
+                    var frame = Sent.Dequeue();
+                    _bytes -= frame.Body.Length;
+                }
+            }
+            """;
+        _solution.Add("App", s_growingCache + Link);
+        AddRuntime("App");
+
+        var result = await FixAsync(watches: true);
+
+        var watch = Assert.Single(Assert.Single(result.Files).After.Lines, line => $"{line}".Contains("Child(\"Link."));
+        Assert.Contains("Link.Log", $"{watch}");
+        Assert.Equal(
+            ["F:Link.Retries", "F:Link.Sent", "F:Link.Waiting"],
+            result
+                .Left.Where(left => left.Reason.Contains("counted already"))
+                .Select(left => left.Warning.Holder)
+                .Order()
+        );
     }
 
     [Fact]

@@ -199,6 +199,57 @@ public sealed partial class SolutionFixTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task Count_ThatWouldHideAWarningInAnotherFile_IsRefused()
+    {
+        const string Link = """
+            public sealed class Link(Cache cache)
+            {
+                private readonly Queue<byte[]> _items = [];
+                private readonly byte[] _header = new byte[100];
+
+                public void Send(int key) => _items.Enqueue(cache.Get(key).ToArray());
+
+                public void Note(int key)
+                {
+                    Audit.Log.Add(cache.Get(key).ToArray());
+                    _items.Enqueue(_header);
+                }
+            }
+            """;
+        _solution.Add("Audit", "public static class Audit { public static readonly List<byte[]> Log = []; }");
+        _solution.Add("App", s_growingCache + Link, "Audit");
+
+        var result = await FixAsync();
+
+        Assert.Empty(result.Files);
+        Assert.Contains("it would hide the warning of 'Audit.Log'", ReportOf(result));
+    }
+
+    [Theory]
+    [InlineData("bool", "if (_used > 1000) return false; _used += bytes; return true;", false)]
+    [InlineData("void", "_used += bytes;", true)]
+    public async Task ReportsMemory_NeedsAReview_IfTheMethodMayRefuse(string result, string body, bool isFixed)
+    {
+        _solution.Add(
+            "App",
+            $$"""
+            public class Budget
+            {
+                [MemTrace.CountsMemory]
+                private long _used;
+
+                public virtual {{result}} Take(int bytes) { {{body}} }
+            }
+            """
+        );
+
+        var outcome = await FixAsync();
+
+        Assert.Equal(isFixed, outcome.Files.Any(file => $"{file.After}".Contains("[ReportsMemory]")));
+        Assert.Equal(!isFixed, ReportOf(outcome).Contains("needs a review"));
+    }
+
     private void AssertOutboxIsCounted(FixResult result)
     {
         Assert.Empty(result.Left);

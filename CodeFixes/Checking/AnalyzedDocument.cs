@@ -10,6 +10,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -31,6 +32,7 @@ internal sealed class AnalyzedDocument
     private ImmutableArray<Diagnostic> _shown;
     private ImmutableArray<Diagnostic> _findings;
     private ImmutableArray<Diagnostic> _problems;
+    private HolderFindings? _holdersOfHost;
     private SourceLayout? _layout;
     private ThisStyle? _thisStyle;
 
@@ -127,6 +129,10 @@ internal sealed class AnalyzedDocument
         return _findings;
     }
 
+    /// <summary>The holders in all files that the host sees.</summary>
+    public async Task<HolderFindings> AllHoldersAsync(CancellationToken cancellationToken) =>
+        await HostAnalysisAsync(cancellationToken).ConfigureAwait(false) ?? OwnHolders(cancellationToken);
+
     /// <summary>The compiler's warnings and errors.</summary>
     public ImmutableArray<Diagnostic> Problems(CancellationToken cancellationToken)
     {
@@ -154,12 +160,19 @@ internal sealed class AnalyzedDocument
 
     private async Task<IEnumerable<Diagnostic>> UndecidedHoldersAsync(CancellationToken cancellationToken)
     {
-        var own = SharedAnalysis.OfSnapshot(Model.Compilation, _options).Holders(cancellationToken).In(file => file == Model.SyntaxTree, cancellationToken);
+        var own = OwnHolders(cancellationToken).In(file => file == Model.SyntaxTree, cancellationToken);
         return Union([.. own], await HoldersOfHostAsync(cancellationToken).ConfigureAwait(false)).Where(static finding => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id);
     }
 
     private async Task<IEnumerable<Diagnostic>> HoldersOfHostAsync(CancellationToken cancellationToken) =>
-        (await Host.HoldersAsync(Document.Project.Solution, cancellationToken).ConfigureAwait(false))?.In(file => file == Model.SyntaxTree, cancellationToken) ?? [];
+        (await HostAnalysisAsync(cancellationToken).ConfigureAwait(false))?.In(file => file == Model.SyntaxTree, cancellationToken) ?? [];
+
+    private HolderFindings OwnHolders(CancellationToken cancellationToken) =>
+        SharedAnalysis.OfSnapshot(Model.Compilation, _options).Holders(cancellationToken);
+
+    /// <summary>The host keeps only its latest analysis, and a check compares two.</summary>
+    private async Task<HolderFindings?> HostAnalysisAsync(CancellationToken cancellationToken) =>
+        _holdersOfHost ??= await Host.HoldersAsync(Document.Project.Solution, cancellationToken).ConfigureAwait(false);
 
     /// <summary>The project and the host may find the same holder, by different chains.</summary>
     private static IEnumerable<Diagnostic> Union(ImmutableArray<Diagnostic> own, IEnumerable<Diagnostic> ofHost) =>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
@@ -25,6 +26,26 @@ internal static class HiddenHolders
             doubt.Location,
             $"it would hide the {warning.Id} at line {line}. Count that holder first."
         );
+
+    /// <summary>The same for the fields of other files. No edit is nearer to them than another, so each objection is at the start of the file.</summary>
+    public static async Task<IEnumerable<Objection>> InOtherFilesAsync(
+        AnalyzedDocument source,
+        AnalyzedDocument edited,
+        CancellationToken cancellationToken
+    )
+    {
+        var before = await source.AllHoldersAsync(cancellationToken).ConfigureAwait(false);
+        var after = await edited.AllHoldersAsync(cancellationToken).ConfigureAwait(false);
+        return from holder in before.Holders
+            where holder is { Kind: HolderKind.Field, State: HolderState.Uncounted }
+            where holder.Location.SourceTree != source.Root.SyntaxTree
+            join later in after.Holders on holder.Location.GetLineSpan() equals later.Location.GetLineSpan()
+            where later.State == HolderState.Undecided && !before.Acceptances.Cover(holder)
+            select new Objection(
+                Location.Create(edited.Root.SyntaxTree, default),
+                $"it would hide the warning of '{holder.Symbol.ContainingType.Name}.{holder.Symbol.Name}'. Count that holder first."
+            );
+    }
 
     private static bool IsDoubt(Diagnostic finding) => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id;
 

@@ -14,7 +14,12 @@ public sealed class MT3005MarkParameterFix() : MemTraceFix("MT3005")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal($"Add [ReportsMemory] to '{fault.Node.FirstAncestorOrSelf<ParameterSyntax>()?.Identifier.ValueText}'", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member);
+        yield return new FixProposal($"Add [ReportsMemory] to '{fault.Node.FirstAncestorOrSelf<ParameterSyntax>()?.Identifier.ValueText}'", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member)
+        {
+            // Without 'When', the bytes that a method refuses would pass as counted.
+            NeedsReview = fault.Node.FirstAncestorOrSelf<ParameterSyntax>() is { } parameter
+                && Ownership.MayRefuse(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!),
+        };
     }
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)

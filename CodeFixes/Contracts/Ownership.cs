@@ -47,7 +47,7 @@ internal static class Ownership
         && fault.Updates.Count == 0
         && !BuildProperties.FixesOnlyAttributes(fault.Source.Document.Project.AnalyzerOptions);
 
-    private static bool MayRefuse(ISymbol keeper) =>
+    public static bool MayRefuse(ISymbol keeper) =>
         keeper is IParameterSymbol { ContainingSymbol: IMethodSymbol method } && ResultTypes.IsBoolean(method);
 
     private static bool IsOfTryMethod(ISymbol parameter) =>

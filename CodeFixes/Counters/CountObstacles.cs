@@ -51,6 +51,30 @@ internal static class CountObstacles
         return null;
     }
 
+    /// <summary>
+    /// Whether an account has some elements of a field already: they come with a count, or are subtracted here or in a later field.
+    /// An addition alone does not show that, because it may be for another store of the same bytes.
+    /// </summary>
+    public static bool IsPartlyCounted(Fault fault, ISymbol field)
+    {
+        var stagesBeforeSubtraction =
+            from pairing in Pairing.AllIn(fault)
+            let subtracted = pairing.Stores.Where(IsSubtracted)
+            from stage in Graphs.Closure(subtracted, later => SourcesOfCount(pairing, later))
+            select stage;
+        return IsSubtracted(field)
+            || CountedSource(fault, [field]) is not null
+            || stagesBeforeSubtraction.Contains(field, SymbolEqualityComparer.Default);
+
+        bool IsSubtracted(ISymbol store) => SubtractionOfElement(fault, [.. fault.ChangesOf(store)]) is not null;
+
+        // A field that makes its own additions needs no count from an earlier one.
+        IEnumerable<ISymbol> SourcesOfCount(Pairing pairing, ISymbol stage) =>
+            fault.ChangesOf(stage).Any(change => pairing.UpdatesOf(change, adds: true).Any())
+                ? []
+                : SourcesWithoutSubtraction(fault, pairing, stage);
+    }
+
     /// <summary>A subtraction from any account that measures a removed element, and undoes no addition of its own function.</summary>
     private static AccountUpdate? SubtractionOfElement(Fault fault, List<CollectionChange> changes) =>
         (

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 
@@ -32,7 +33,11 @@ internal static class HolderWatch
             fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
                 ? AccessSlot.TypeOf(fault.Holder) is { } collection && WalkStops.MayHide(collection)
                 : fault.Property(FindingProperties.HiddenFromWatch) is not null;
-        var obstacle = isHidden ? $"{WalkStops.Reason}. Count these bytes by hand." : ObstacleIn(file.Document.Project);
+        var obstacle =
+            isHidden ? $"{WalkStops.Reason}. Count these bytes by hand."
+            : CountObstacles.IsPartlyCounted(fault, fault.Holder!)
+                ? "some of its bytes are counted already, and would be counted twice. Correct that count by hand."
+            : ObstacleIn(file.Document.Project);
         return obstacle is null
             ? WatchEdit.Of(fault.Source, declaration)
             : WatchEdit.Refuse(new(fault.Source), obstacle);
