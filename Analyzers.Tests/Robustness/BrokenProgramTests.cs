@@ -18,6 +18,7 @@ public sealed class BrokenProgramTests
     [Fact]
     public async Task Prefixes_OfPrograms_CrashNothing()
     {
+        Assert.NotEmpty(Cases);
         foreach (var @case in Cases)
         {
             for (var length = 40; length < @case.Source.Length; length += PrefixStride)
@@ -28,6 +29,7 @@ public sealed class BrokenProgramTests
     [Fact]
     public async Task Programs_WithoutOneToken_CrashNothing()
     {
+        Assert.NotEmpty(Cases);
         foreach (var @case in Cases)
         {
             var tokens = CSharpSyntaxTree.ParseText(@case.Source, cancellationToken: TestContext.Current.CancellationToken)
@@ -75,6 +77,7 @@ public sealed class BrokenProgramTests
     [Fact]
     public async Task Programs_WithoutReferences_CrashNothing()
     {
+        Assert.NotEmpty(Cases);
         foreach (var @case in Cases)
         {
             var compilation = TestCompilation.Create(@case.Source).Compilation;

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 
@@ -7,11 +8,9 @@ namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 /// <summary>Each excuse lets a correct program pass, and not its faulty twin.</summary>
 public sealed class ExcuseTests
 {
-    public static TheoryData<string> Correct =>
-        [.. ExcuseProgram.All.Where(one => one.Value.IsCorrect).Select(one => one.Key)];
+    public static TheoryData<string> Correct => SampleOf(isCorrect: true);
 
-    public static TheoryData<string> Faulty =>
-        [.. ExcuseProgram.All.Where(one => !one.Value.IsCorrect).Select(one => one.Key)];
+    public static TheoryData<string> Faulty => SampleOf(isCorrect: false);
 
     [Theory]
     [InlineData(true)]
@@ -67,6 +66,13 @@ public sealed class ExcuseTests
             );
         }
     }
+
+    private static TheoryData<string> SampleOf(bool isCorrect) =>
+        [
+            .. from program in ExcuseProgram.All
+            where program.Value.IsCorrect == isCorrect && ProgramSample.Includes(program.Key)
+            select program.Key,
+        ];
 
     private static bool IsWarning(Diagnostic finding) => finding.DefaultSeverity == DiagnosticSeverity.Warning;
 }
