@@ -59,6 +59,32 @@ public sealed class WatchedFieldTests
     }
 
     [Theory]
+    [InlineData(
+        "",
+        "[ThreadStatic] static List<byte[]> _kept = []; static C() => MemoryTrace.Default.Watch(typeof(C), _ => _kept);",
+        "has its own value"
+    )]
+    [InlineData(
+        "",
+        "readonly List<byte[]> _kept = MemoryTrace.Default.Watch(new List<byte[]>()); public object Fork() => MemberwiseClone();",
+        "is cloned"
+    )]
+    [InlineData(
+        "[Serializable]",
+        "readonly List<byte[]> _kept = []; public C() => MemoryTrace.Default.Watch(this, self => self._kept);",
+        "may be deserialized"
+    )]
+    public async Task WatchThatCanMissAValueOfItsField_IsUndecided(string attribute, string members, string cause)
+    {
+        var source =
+            $"{attribute} public class C {{ {members} public void Add(ICache cache) => _kept.Add(cache.Bytes(1)); }}";
+
+        var finding = Assert.Single(await FindingsAsync(HolderRun.Cache + source));
+
+        Assert.Matches($"MT5001: .*_kept.*{cause}", $"{finding}");
+    }
+
+    [Theory]
     [InlineData("byte[]", "Watch(this, self => self._items)", false)]
     [InlineData("byte[]", "Watch(_items)", false)]
     [InlineData("byte[]", "Gauge(this, self => self._items.Sum(item => item.Length))", false)]

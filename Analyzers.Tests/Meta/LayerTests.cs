@@ -13,6 +13,7 @@ public class LayerTests
     /// <summary>The layers that know nothing of Roslyn.</summary>
     private static readonly string[] Core =
     [
+        "Collections",
         "Paths.Ir",
         "Paths.Models",
         "Paths.Flows",

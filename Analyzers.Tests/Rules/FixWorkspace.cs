@@ -130,6 +130,8 @@ internal sealed class FixWorkspace
     public void TurnOff(string rule) => _solution = _solution.AddAnalyzerConfigDocument(
         DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = none\n"), filePath: "/.editorconfig");
 
+    public void Reference(MetadataReference library) => _solution = _solution.AddMetadataReference(ProjectId, library);
+
     /// <summary>Sets an MSBuild property.</summary>
     public void Set(string property, string value) => _solution = With(_solution, property, value);
 

@@ -1,3 +1,4 @@
+using System.Reflection;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Holding;
 using Microsoft.CodeAnalysis;
@@ -208,7 +209,10 @@ public sealed class MT1010Tests
         Parallel.For(0, 100_000, index => (add + drop)(new string('k', 1 + index % 3)));
         add("kk");
 
-        Assert.Equal(20L, type.GetProperty("ItemsBytes")!.GetValue(subject));
+        Assert.Equal(
+            20L,
+            type.GetField("_itemsBytes", BindingFlags.NonPublic | BindingFlags.Instance)!.GetValue(subject)
+        );
     }
 
     [Theory]

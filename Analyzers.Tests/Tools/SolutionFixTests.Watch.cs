@@ -55,7 +55,10 @@ public sealed partial class SolutionFixTests
         var result = await FixAsync(watches: true);
 
         AssertOutboxIsCounted(result);
-        Assert.Contains(".Gauge(this, static self => self.ItemsBytes);", $"{result.Files[0].After}");
+        Assert.Contains(
+            ".Gauge(this, static self => System.Threading.Interlocked.Read(ref self._itemsBytes));",
+            $"{result.Files[0].After}"
+        );
         Assert.DoesNotContain("Watch", $"{result.Files[0].After}");
         Assert.Empty(result.UnreadCounters);
     }

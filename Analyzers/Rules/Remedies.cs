@@ -43,6 +43,7 @@ internal static class Remedies
                 "Take the copy out of the collection into a local variable, and count and release that variable",
             Remedy.UseVariable => "Count and release the copy through the variable that first holds it",
             Remedy.LookUpKey => "Look the key up directly before the insertion, and subtract the element that is there",
+            Remedy.LookUpElement => "Find the stored element first, and remove and subtract that one",
             Remedy.HandleRefusal => "Test the result of the write, and release the copy if it is refused",
             Remedy.DrainChannel => "Complete the channel in Dispose, and release the elements that are left",
             Remedy.CountInCallee => "Count the copy in the implementation that keeps it",

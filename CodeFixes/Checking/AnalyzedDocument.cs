@@ -1,10 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Diagnostics;
-using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Projects;
@@ -13,6 +8,11 @@ using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Diagnostics;
+using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.CodeFixes.Checking;
 
@@ -65,6 +65,9 @@ internal sealed class AnalyzedDocument
     public SourceLayout Layout => _layout ??= new SourceLayout(Text);
 
     public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
+
+    public UnconstructedObjects Unconstructed => field ??= new(
+        [Model.Compilation, .. Model.Compilation.References.OfType<CompilationReference>().Select(static other => other.Compilation).OfType<CSharpCompilation>()], CancellationToken.None);
 
     /// <summary>Opens a document; null where it is no C#.</summary>
     public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, FixHost.OwnProject, cancellationToken);

@@ -69,12 +69,16 @@ internal sealed class FixSite
     public bool MayBeHiddenBy(Diagnostic doubt)
     {
         if (Candidate!.Edit.WritesWholeCount)
-            return IsAboutSameHolder(doubt);
+            return IsAboutSameHolder(doubt) || IsAboutNewCounter(doubt);
 
         // A doubt about a copy or another counter cannot hide a finding of this counter.
         var counter = CounterFindings.CounterOf(Finding!);
         return counter is null || doubt.Properties.Contains(FindingProperties.Local, counter.Value.Name);
     }
+
+    /// <summary>The analysis knows collections apart from the fix. If it cannot confirm the new updates, they may be wrong.</summary>
+    private bool IsAboutNewCounter(Diagnostic doubt) =>
+        Candidate!.Edit.NewCounter is { } counter && doubt.Properties.Contains(FindingProperties.Local, counter);
 
     public bool IsAboutSameHolder(Diagnostic other) => Fault.HaveSameHolder(Finding!, other);
 

@@ -18,14 +18,23 @@ internal sealed record CollectionChange(
     ITypeSymbol ValueType
 )
 {
-    /// <summary>The key or index, if there is one.</summary>
+    /// <summary>What the code computes for the change, in the order in which it does.</summary>
+    public List<ExpressionSyntax> Operands { get; init; } = [];
+
+    /// <summary>The key of a dictionary, or the index of a list, if there is one.</summary>
     public ExpressionSyntax? Key { get; init; }
 
     /// <summary>The element, if the code names it.</summary>
     public ExpressionSyntax? Value { get; init; }
 
-    /// <summary>Whether the call may refuse the change.</summary>
+    /// <summary>Whether the call may refuse the change, or another operand than the element may keep it from happening.</summary>
     public bool MayRefuse { get; init; }
+
+    /// <summary>Whether <see cref="Value"/> is the node of a linked list.</summary>
+    public bool IsOfNode { get; init; }
+
+    /// <summary>Whether <see cref="Value"/> only has to equal the element that leaves.</summary>
+    public bool IsOfProbe { get; init; }
 
     /// <summary>Whether the field is a dictionary.</summary>
     public bool HasKeys => KeyType is not null;

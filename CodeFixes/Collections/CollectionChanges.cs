@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Domain;
@@ -5,6 +6,7 @@ using MemTrace.Analyzers.Paths.Models;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -14,25 +16,6 @@ namespace MemTrace.CodeFixes.Collections;
 /// <summary>Recognizes the changes of the .NET collections, and of single values, in the fields of a type.</summary>
 internal static class CollectionChanges
 {
-    private static readonly (ChangeForm Form, string[] Methods)[] s_forms =
-    [
-        (
-            ChangeForm.Insert,
-            ["Add", "TryAdd", "Insert", "Enqueue", "Push", "AddFirst", "AddLast", "TryWrite", "WriteAsync"]
-        ),
-        (ChangeForm.Remove, ["Remove", "TryRemove", "TryDequeue", "TryPop", "TryTake", "TryRead"]),
-        (ChangeForm.InsertRange, ["AddRange"]),
-        (ChangeForm.GetOrAdd, ["GetOrAdd"]),
-        (ChangeForm.RemoveRange, ["RemoveRange"]),
-        (ChangeForm.RemoveWhere, ["RemoveAll", "RemoveWhere"]),
-        (ChangeForm.RemoveAt, ["RemoveAt"]),
-        (ChangeForm.RemoveFirst, ["RemoveFirst"]),
-        (ChangeForm.RemoveLast, ["RemoveLast"]),
-        (ChangeForm.Take, ["Dequeue", "Pop", "Take", "ReadAsync"]),
-        (ChangeForm.Drain, ["ReadAllAsync", "GetConsumingEnumerable"]),
-        (ChangeForm.Clear, ["Clear"]),
-    ];
-
     /// <summary>The changes in the type around a finding, in the order of the text.</summary>
     public static List<CollectionChange> AllIn(Fault fault) =>
         [
@@ -70,12 +53,6 @@ internal static class CollectionChanges
             .FirstOrDefault()
         ?? OfOwnCollection(fault);
 
-    /// <summary>The method with which a concurrent collection removes one element.</summary>
-    public static string? RemovalOf(ITypeSymbol type) =>
-        Array
-            .Find(s_forms, row => row.Form == ChangeForm.Remove)
-            .Methods.FirstOrDefault(name => !type.GetMembers(name).IsEmpty);
-
     public static bool IsConcurrent(ITypeSymbol type) => type.ContainingNamespace?.Name is "Concurrent" or "Channels";
 
     /// <summary>A list of bytes is one value, and no collection of copies.</summary>
@@ -104,19 +81,24 @@ internal static class CollectionChanges
             _ => default((ChangeForm, ExpressionSyntax?)),
         };
         return element is not null && fault.TypeOf(element) is { } type
-            ? new(form, call, store, member.Expression, type) { Value = element, MayRefuse = form == ChangeForm.Insert }
+            ? new(form, call, store, member.Expression, type)
+            {
+                Operands = [element],
+                Value = element,
+                IsOfProbe = form == ChangeForm.Remove,
+                MayRefuse = form == ChangeForm.Insert,
+            }
             : null;
     }
 
     private static CollectionChange? OfCall(Fault fault, InvocationExpressionSyntax call, ExpressionSyntax receiver)
     {
         if (
-            fault.SymbolOf(call) is not IMethodSymbol { ContainingNamespace.Name: not "Linq" } method
-            || !method.IsLibrary()
-            || Array.Find(s_forms, row => row.Methods.Contains(method.Name)) is not (var form, not null)
-            || call.ArgumentList.Arguments.Any(argument => argument.NameColon is not null)
+            fault.SymbolOf(call) is not IMethodSymbol method
+            || CollectionCall.Of(method, call) is not { Form: { } form } known
         )
             return null;
+
         var node = ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken);
         node = call.Ancestors().OfType<AwaitExpressionSyntax>().FirstOrDefault(node.Contains)
             ?? (form == ChangeForm.Drain ? node : call);
@@ -124,41 +106,58 @@ internal static class CollectionChanges
         if (isPending || OfCollection(fault, form, node, receiver) is not { } change)
             return null;
 
-        var arguments = call.ArgumentList.Arguments.Select(argument => argument.Expression).ToList();
-        var canNameElements = form switch
+        change = change with
         {
-            ChangeForm.InsertRange => arguments is [var items]
-                && fault.TypeOf(items) is { } type
-                && (type is IArrayTypeSymbol || IsCollection(type)),
-            ChangeForm.RemoveWhere => arguments is [SimpleLambdaExpressionSyntax { ExpressionBody: not null }],
-            ChangeForm.GetOrAdd => arguments is [_, var element]
-                && (
-                    element is SimpleLambdaExpressionSyntax { ExpressionBody: not null }
-                    || method.Parameters[1].Type.TypeKind != TypeKind.Delegate
-                ),
-            _ => true,
+            Operands = known.Arguments,
+            Key = known[ArgumentRole.Key] ?? (change.HasKeys ? null : known[ArgumentRole.Index]),
+            Value = ElementOf(known, change),
+            MayRefuse = known.MayRefuse(fault),
+            IsOfNode = known[ArgumentRole.Node] is not null,
+            IsOfProbe = known.Operation.Target == ElementTarget.EqualToProbe,
         };
-        if (!canNameElements)
-            return null;
-
-        // A position or key comes first, and the element next.
-        var hasKey = change.HasKeys || method.Parameters is [{ Name: "index" }, ..];
-        return change with
-        {
-            Key = hasKey ? arguments.FirstOrDefault() : null,
-            Value = form switch
-            {
-                ChangeForm.Take => node,
-                ChangeForm.GetOrAdd when arguments[1] is SimpleLambdaExpressionSyntax factory => factory.ExpressionBody,
-                ChangeForm.Drain => node.Parent is ForEachStatementSyntax loop
-                    ? SyntaxFactory.IdentifierName(loop.Identifier.Text)
-                    : null,
-                ChangeForm.RemoveAt => SyntaxFactory.ParseExpression($"{receiver}[{arguments[0]}]"),
-                _ => arguments.ElementAtOrDefault(hasKey ? 1 : 0),
-            },
-            MayRefuse = method.ReturnType.SpecialType == SpecialType.System_Boolean,
-        };
+        return CanNameElements(fault, known, change) ? change : null;
     }
+
+    private static ExpressionSyntax? ElementOf(CollectionCall call, CollectionChange change) =>
+        change.Form switch
+        {
+            ChangeForm.Take => change.Node,
+            ChangeForm.Drain => change.Node.Parent is ForEachStatementSyntax loop
+                ? SyntaxFactory.IdentifierName(loop.Identifier.Text)
+                : null,
+            ChangeForm.GetOrAdd => call[ArgumentRole.Element]
+                ?? (call[ArgumentRole.Factory] as SimpleLambdaExpressionSyntax)?.ExpressionBody,
+            ChangeForm.InsertRange => call[ArgumentRole.Elements],
+            ChangeForm.RemoveRange => call[ArgumentRole.Count],
+            ChangeForm.RemoveWhere => call[ArgumentRole.Predicate],
+            ChangeForm.RemoveAt => CollectionAccess.ElementAt(change, $"{call[ArgumentRole.Index]}").Value is { } read
+                ? SyntaxFactory.ParseExpression(read)
+                : null,
+            _ => call[ArgumentRole.Output]
+                ?? call[ArgumentRole.Element]
+                ?? call[ArgumentRole.Node]
+                ?? call[ArgumentRole.Probe],
+        };
+
+    /// <summary>Whether new code beside the call can get each element that enters or leaves.</summary>
+    private static bool CanNameElements(Fault fault, CollectionCall call, CollectionChange change) =>
+        change.Form switch
+        {
+            ChangeForm.InsertRange => CanEnumerateAgain(fault, change.Value!, change),
+            ChangeForm.RemoveWhere => change.Value is SimpleLambdaExpressionSyntax { ExpressionBody: not null },
+            ChangeForm.GetOrAdd or ChangeForm.RemoveAt => change.Value is not null,
+            // Without a key, the argument of a dictionary is a pair.
+            ChangeForm.Insert or ChangeForm.Remove when change is { HasKeys: true, Key: null } => false,
+            // The subtraction reads the place that an 'out' argument names.
+            _ => call[ArgumentRole.Output] is not { } output || Repetition.IsSafe(fault, output),
+        };
+
+    /// <summary>A query, a concurrent collection and the field itself may have other elements after the call.</summary>
+    private static bool CanEnumerateAgain(Fault fault, ExpressionSyntax items, CollectionChange change) =>
+        fault.TypeOf(items) is { } type
+        && (type is IArrayTypeSymbol || (IsCollection(type) && !IsConcurrent(type)))
+        && SymbolEqualityComparer.Default.Equals(TypeShapes.SequenceElement(type), change.ValueType)
+        && !SymbolFacts.Same(fault.SymbolOf(items), change.Store);
 
     private static CollectionChange? OfAssignment(Fault fault, AssignmentExpressionSyntax assignment)
     {
@@ -166,6 +165,7 @@ internal static class CollectionChanges
             return OfCollection(fault, ChangeForm.Replace, assignment, element.Expression) is { } change
                 ? change with
                 {
+                    Operands = [key.Expression, assignment.Right],
                     Key = key.Expression,
                     Value = assignment.Right,
                     HasNewKey = MissingKeys.IsKnown(fault, change with { Key = key.Expression }),

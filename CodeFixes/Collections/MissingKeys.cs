@@ -26,9 +26,9 @@ internal static class MissingKeys
             use.Parent
                 is MemberAccessExpressionSyntax
                 {
-                    Name.Identifier.Text: "TryGetValue" or "ContainsKey",
                     Parent: InvocationExpressionSyntax { ArgumentList.Arguments: [var sought, ..] } call
                 }
+            && (fault.SymbolOf(call) as IMethodSymbol)?.TestsKey() == true
             && SymbolFacts.Same(fault.SymbolOf(sought.Expression), key)
             && Surroundings.Widened(call, value: false) == (test.Condition, true);
 

@@ -1,7 +1,9 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Models;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;
@@ -13,29 +15,6 @@ namespace MemTrace.CodeFixes.Collections;
 /// <summary>Decides whether a fix sees every element that enters or leaves a field. Only then can it start to count them.</summary>
 internal static class StoreUses
 {
-    /// <summary>The methods of collections that change no element, and that the models do not call pure.</summary>
-    private static readonly string[] s_readers =
-    [
-        "TryGetValue",
-        "GetValueOrDefault",
-        "Peek",
-        "TryPeek",
-        "ToArray",
-        "CopyTo",
-        "GetEnumerator",
-        "Find",
-        "FindIndex",
-        "Exists",
-        "ForEach",
-        "Sort",
-        "WaitToReadAsync",
-        "WaitToWriteAsync",
-        "Complete",
-        "TryComplete",
-        "CompleteAdding",
-        "Dispose",
-    ];
-
     /// <summary>Why the fix does not see them all, and what to do. Null if it does.</summary>
     /// <param name="fault">The finding.</param>
     /// <param name="store">The field.</param>
@@ -50,6 +29,11 @@ internal static class StoreUses
             return $"another part of the partial class may change '{store.Name}'. Count it by hand.";
         if (fault.NodeAt(store.Locations[0]) is not { } declaration || !fault.Type.Contains(declaration))
             return $"another class declares '{store.Name}'. Change it only through methods of that class.";
+        if (LibraryAttributeOf(store) is { } attribute)
+            return $"[{attribute}] may give '{store.Name}' other values than the class does. Count it by hand.";
+        if (!store.IsStatic && fault.Source.Unconstructed.CauseFor(store.ContainingType) is { } cause)
+            return $"'{store.ContainingType.Name}' {cause}, so '{store.Name}' can start with elements that were never counted. Count it by hand.";
+
         var changes = fault.ChangesOf(store).ToList();
         var startsEmpty = declaration
             .ChildNodes()
@@ -58,9 +42,9 @@ internal static class StoreUses
         if (!startsEmpty)
             return $"'{store.Name}' may start with elements, or drop some by itself. Count it by hand.";
 
-        return
-            Expressions.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
-                is { } unknown
+        var unknown = Expressions.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
+            ?? ListNodes.UnseenChange(fault, store.HeldType());
+        return unknown is not null
             ? $"'{OneLine.Of(unknown.Parent?.FirstAncestorOrSelf<ExpressionSyntax>() ?? unknown)}' may change what '{store.Name}' holds in a way that the fix cannot count. Count it by hand."
             : InactiveCode.Obstacle(fault.Type, store.Name);
 
@@ -75,10 +59,7 @@ internal static class StoreUses
 
     /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
     public static bool ComparesElements(Fault fault, CollectionChange insertion) =>
-        insertion
-            .Store.HeldType()
-            .AllInterfaces.Prepend(insertion.Store.HeldType())
-            .Any(type => type.MetadataName == "ISet`1")
+        CollectionCall.IsSet(insertion.Store.HeldType())
         || Expressions
             .UsesOf(fault, insertion.Store)
             .Select(use => use.Parent?.Parent)
@@ -91,6 +72,58 @@ internal static class StoreUses
                     insertion.ValueType
                 )
             );
+
+    /// <summary>The values that a field starts with, or is assigned.</summary>
+    public static List<ExpressionSyntax> CreationsOf(Fault fault, ISymbol store) =>
+        [
+            .. fault
+                .NodeAt(store.Locations[0])
+                ?.ChildNodes()
+                .OfType<EqualsValueClauseSyntax>()
+                .Select(first => first.Value)
+                ?? [],
+            .. Expressions
+                .UsesOf(fault, store)
+                .Where(Expressions.IsWritten)
+                .Select(use => (use.Parent as AssignmentExpressionSyntax)?.Right)
+                .OfType<ExpressionSyntax>(),
+        ];
+
+    /// <summary>The row for a use of a method or a property of a known collection, or null.</summary>
+    public static CollectionOperation? OperationAt(ExpressionSyntax use, ISymbol member) =>
+        (
+            member is IPropertySymbol property
+                ? (Expressions.IsWritten(use) ? property.SetMethod : null) ?? property.GetMethod
+                : member as IMethodSymbol
+        )?.KnownOperation();
+
+    /// <summary>A serializer or a container sets such a member by reflection, and <c>[ThreadStatic]</c> gives each thread its own.</summary>
+    public static string? LibraryAttributeOf(ISymbol store) =>
+        store
+            .ContainingType.GetMembers()
+            .Where(member => SymbolFacts.Same((member as IFieldSymbol)?.AssociatedSymbol ?? member, store))
+            .SelectMany(member => member.GetAttributes())
+            .Select(attribute => attribute.AttributeClass)
+            .FirstOrDefault(type => type is not null && !OnlyInformsTools(type))
+            ?.Name.Replace(nameof(Attribute), "");
+
+    private static bool OnlyInformsTools(INamedTypeSymbol attribute) =>
+        attribute.ContainingNamespace.ToDisplayString()
+            is nameof(MemTrace)
+                or "System.Diagnostics"
+                or "System.Diagnostics.CodeAnalysis"
+                or "System.Runtime.CompilerServices";
+
+    /// <summary>The table has the rows of the field's type. A set refuses what a list takes, and a class of the program may do anything.</summary>
+    private static bool ActsAsDeclared(Fault fault, BaseObjectCreationExpressionSyntax creation)
+    {
+        var info = fault.Source.Model.GetTypeInfo(creation, fault.CancellationToken);
+        return info is { Type: { } created, ConvertedType: { } declared }
+            && (created.IsKnownCollection() || PlainSizes.Has(created))
+            && CollectionCall.IsSet(created) == CollectionCall.IsSet(declared)
+            && CollectionChanges.IsConcurrent(created) == CollectionChanges.IsConcurrent(declared)
+            && (created is not INamedTypeSymbol { Arity: 2 } || declared is INamedTypeSymbol { Arity: 2 });
+    }
 
     /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>
     private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
@@ -111,9 +144,13 @@ internal static class StoreUses
             CollectionExpressionSyntax list => list.Elements.Count == 0,
             LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression)
                 || literal.Token.ValueText.Length == 0,
-            BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } => list.Arguments.All(
-                argument => fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
-            ),
+            BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } creation => ActsAsDeclared(
+                fault,
+                creation
+            )
+                && list.Arguments.All(argument =>
+                    fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
+                ),
             _ => fault.SymbolOf(value) is { } member
                 && member.IsLibrary()
                 && (member.Name == "Empty" || (member.ContainingType.Name == "Channel" && !MayDrop(fault, value))),
@@ -140,15 +177,19 @@ internal static class StoreUses
         {
             MemberAccessExpressionSyntax view when CollectionChanges.IsView(fault, view) => OnlyReads(fault, view),
             MemberAccessExpressionSyntax access => fault.SymbolOf(access) is { } member
-                && member.IsLibrary()
                 && (
-                    member is IPropertySymbol
-                    || s_readers.Contains(member.Name)
-                    || ModelTable.Shipped.HasTag("pure", member.ContainingType.Name, member.Name)
+                    OperationAt(access, member) is { } operation
+                        ? operation.Effect == CollectionEffect.Read
+                        : member.IsLibrary() && IsPureOutsideTable(member)
                 ),
             ElementAccessExpressionSyntax element => !Expressions.IsWritten(element),
             CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
             _ => fault.Source.Model.GetTypeInfo(use, fault.CancellationToken).ConvertedType is { } type
                 && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),
         };
+
+    /// <summary>A query, a member of <c>object</c>, or one of an array or a buffer.</summary>
+    private static bool IsPureOutsideTable(ISymbol member) =>
+        member is IPropertySymbol or { Name: nameof(Array.CopyTo) or nameof(Array.GetEnumerator) }
+        || ModelTable.Shipped.HasTag("pure", member.ContainingType.Name, member.Name);
 }

@@ -23,8 +23,7 @@ internal sealed class ChangeUpdates(
     /// <summary>Inserts another element. <see cref="ElementSize.Value"/> in it stands for the old one.</summary>
     public void ReplaceElement(string element)
     {
-        if (change.Key is not null)
-            _ = Key();
+        NameOperandsBefore(change.Value!);
         if (new ElementSize(element) is var template && template.Uses(ElementSize.Value) > 0)
             element = template.For(key: null, Named(change.Value!, "item"));
         _newElement = newName("copy");
@@ -107,7 +106,7 @@ internal sealed class ChangeUpdates(
                 break;
             default:
                 // The new element is computed first. If that throws, the old one stays.
-                if (change.Inserts && !Effects.IsPure(change.Value!))
+                if (change.Inserts && !Repetition.IsSafe(fault, change.Value!))
                     _ = Element();
                 var subtraction = SubtractionInAdvance();
                 Code.Before.Add(subtraction);
@@ -164,7 +163,7 @@ internal sealed class ChangeUpdates(
     public NewStatement RemovalOfEach()
     {
         var (store, key, old) = (change.Receiver, newName("key"), newName("old"));
-        var remove = CollectionChanges.RemovalOf(change.Store.HeldType());
+        var remove = CollectionAccess.RemovalOf(change.Store.HeldType());
         var subtraction = account.Subtract(size.For(key, old));
         return change.HasKeys
             ? Block(
@@ -214,8 +213,16 @@ internal sealed class ChangeUpdates(
                 $"if ({store}.TryGetValue({Key()}, out var {old}))",
                 Subtraction(old)
             ),
-            _ => Subtraction($"{store}[{(Effects.IsPure(change.Key!) ? change.Key : Key())}]"),
+            _ => SubtractionAt(change.Operands[0]),
         };
+    }
+
+    /// <summary>The subtraction comes before the change, so an index such as <c>_items.Count - 1</c> can be repeated.</summary>
+    private NewStatement SubtractionAt(ExpressionSyntax position)
+    {
+        var isRepeatable = Repetition.IsSafe(fault, position) && !MayChangeMeanwhile(position);
+        var (key, element) = CollectionAccess.ElementAt(change, isRepeatable ? $"{position}" : Named(position, "key"));
+        return key is null ? Subtraction(element!) : account.Subtract(size.For(key, element!));
     }
 
     private void SubtractResult()
@@ -257,21 +264,29 @@ internal sealed class ChangeUpdates(
         if (_newElement is not null)
             return _newElement;
 
-        // The key is computed before the element.
-        if (change.Key is { } key && !IsStable(change.Value!))
-            _ = Named(key, "key");
         var isCopy =
             change.Value == fault.Value
             || (change is { Inserts: true, Value: InvocationExpressionSyntax } && PlainSizes.Has(change.ValueType));
         var element = Named(change.Value!, isCopy ? "copy" : "item");
-        var isNode = !change.HasKeys && fault.TypeOf(change.Value!)?.Name == "LinkedListNode";
-        return isNode ? element + ".Value" : element;
+        return change.IsOfNode ? element + ".Value" : element;
     }
 
     private string Key() => Named(change.Key!, "key");
 
-    private string Named(ExpressionSyntax code, string stem) =>
-        IsStable(code) ? code.ToString() : Code.Name(code, () => newName(stem));
+    private string Named(ExpressionSyntax code, string stem)
+    {
+        if (IsStable(code))
+            return code.ToString();
+        NameOperandsBefore(code);
+        return Code.Name(code, () => newName(stem));
+    }
+
+    /// <summary>An operand that moves in front of its statement takes the earlier ones with it, so that they keep their order.</summary>
+    private void NameOperandsBefore(ExpressionSyntax moved)
+    {
+        foreach (var earlier in change.Operands.Where(operand => operand.Span.End <= moved.SpanStart))
+            _ = Named(earlier, "key");
+    }
 
     /// <summary>Whether an expression can be repeated before and after the change, with the same value and type.</summary>
     private bool IsStable(ExpressionSyntax code) =>
@@ -280,18 +295,20 @@ internal sealed class ChangeUpdates(
                 or MemberAccessExpressionSyntax
                 or ElementAccessExpressionSyntax
                 or LiteralExpressionSyntax
-        && Effects.IsPure(code)
+        && Repetition.IsSafe(fault, code)
         && !code.DescendantTokens().Any(token => token.ValueText == change.Store.Name)
-        && !code.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Any(name => IsComputed(fault.SymbolOf(name)));
+        && !MayChangeMeanwhile(code);
 
-    /// <summary>A clock, or a getter with a body, may give another value each time.</summary>
-    private static bool IsComputed(ISymbol? symbol) =>
-        symbol is IPropertySymbol property
-        && (property.IsStatic || property.IsInSource())
-        && !property
-            .ContainingType.GetMembers()
-            .OfType<IFieldSymbol>()
-            .Any(backing => SymbolFacts.Same(backing.AssociatedSymbol, property));
+    /// <summary><c>_items[_next] = TakeNext();</c> reads its key before the call that changes it.</summary>
+    private bool MayChangeMeanwhile(ExpressionSyntax code)
+    {
+        var runsOtherCode =
+            change.Node is AwaitExpressionSyntax
+            || change.Operands.Exists(other =>
+                other.SpanStart >= code.Span.End && (Expressions.IsWritten(other) || !Repetition.IsSafe(fault, other))
+            );
+        return runsOtherCode && Repetition.MayChange(fault, code, change.Node);
+    }
 
     private string SizeOf(string element) =>
         size.For(change.Key is not null && size.Uses(ElementSize.Key) > 0 ? Key() : null, element);

@@ -73,11 +73,12 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             .FirstOrDefault(part => SymbolEqualityComparer.Default.Equals(fault.TypeOf(part), change.ValueType));
         if (
             element is null
-            || (!Effects.IsPure(element) && size.Uses(ElementSize.Value) != 1)
-            || (change.Key is { } key && !Effects.IsPure(key))
+            || (!Repetition.IsSafe(fault, element) && size.Uses(ElementSize.Value) != 1)
+            || (change.Key is { } key && !Repetition.IsSafe(fault, key))
         )
             return false;
 
+        edit.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: true);
         var amount = size.For(change.Key?.ToString(), element.ToString());
         if (Bodies.Around(element) == Bodies.Around(update.Node))
             update.ReplaceAmount(edit, amount);
@@ -103,6 +104,8 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             return true;
 
         edit.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts, replaced);
+        if (subtracts)
+            edit.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: pairing.Follows(change.Store));
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
         if (subtracts)
             account = _late.Defer(change, account, stem => NewName(stem, change), replaced);

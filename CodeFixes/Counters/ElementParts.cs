@@ -44,6 +44,7 @@ internal static class ElementParts
                 tuple.Arguments,
                 (element, argument) => (element.Name, (ExpressionSyntax?)argument.Expression)
             ),
+            (WithExpressionSyntax changed, _) => MembersOf(changed.Initializer),
             (BaseObjectCreationExpressionSyntax creation, { } type) => MembersOf(fault, creation, type),
             (
                 InvocationExpressionSyntax { ArgumentList.Arguments: [.., var item] },
@@ -77,9 +78,13 @@ internal static class ElementParts
                 yield return (member.Name, (argument.Syntax as ArgumentSyntax)?.Expression);
         }
 
-        foreach (var assignment in creation.Initializer?.Expressions.OfType<AssignmentExpressionSyntax>() ?? [])
-            yield return (assignment.Left.ToString(), assignment.Right);
+        foreach (var member in MembersOf(creation.Initializer))
+            yield return member;
     }
+
+    private static IEnumerable<(string, ExpressionSyntax?)> MembersOf(InitializerExpressionSyntax? initializer) =>
+        from assignment in initializer?.Expressions.OfType<AssignmentExpressionSyntax>() ?? []
+        select (assignment.Left.ToString(), (ExpressionSyntax?)assignment.Right);
 }
 
 /// <param name="Code">An expression in the source.</param>

@@ -9,8 +9,10 @@ using static MemTrace.CodeFixes.Editing.NewStatement;
 namespace MemTrace.CodeFixes.Counters;
 
 /// <summary>An account that outlives an object would count its elements forever. So <c>Dispose</c> removes and subtracts them.</summary>
-internal sealed class FinalRelease(Fault fault, Account account, ElementSize size)
+internal sealed class FinalRelease(Fault fault, Pairing pairing, ElementSize size)
 {
+    private Account Account => pairing.Account;
+
     /// <summary>False if the release is needed and has no place.</summary>
     public bool TryWrite(SourceEdit edit, List<ISymbol> fields)
     {
@@ -18,23 +20,61 @@ internal sealed class FinalRelease(Fault fault, Account account, ElementSize siz
         if (fields.Count == 0)
             return true;
         if (DisposeMethod.AllIn(fault) is not [_, ..] disposals)
-            return DisposeMethod.TryDeclare(
-                fault,
-                edit,
-                fields[0].ContainingType,
-                Emptying(fields, fault.NodeAt(fields[0].Locations[0])!)
-            );
+            return TryDeclare(edit, fields);
         return disposals.TrueForAll(method =>
             fields.FindAll(field => !Empties(method, field) && !SubtractsContent(method, field)) is not [_, ..] left
-            || DisposeMethod.TryExtend(edit, method, Emptying(left, method.ParameterList), code => MayClose(code, left))
+            || DisposeMethod.TryExtend(
+                edit,
+                method,
+                DisposeMethod.UnlessFinalizing(method, Emptying(left, method.ParameterList)),
+                code => MayClose(code, left)
+            )
         );
+    }
+
+    /// <summary>The owner takes a new <c>Dispose</c> for the end of all counts. So it also empties the fields that were counted before.</summary>
+    private bool TryDeclare(SourceEdit edit, List<ISymbol> fields)
+    {
+        var earlier = pairing.Stores.Where(IsOutlived).Except<ISymbol>(fields, SymbolEqualityComparer.Default).ToList();
+        if (earlier.Find(field => !CanEmpty(field, earlier)) is { } unclear)
+        {
+            fault.Refuse(
+                $"the class needs a 'Dispose', and the fix cannot tell what that must subtract for '{unclear.Name}'. Write that 'Dispose' first."
+            );
+            return false;
+        }
+
+        var place = fault.NodeAt(fields[0].Locations[0])!;
+        return DisposeMethod.TryDeclare(
+            fault,
+            edit,
+            fields[0].ContainingType,
+            Emptying([.. earlier, .. fields], place)
+        );
+    }
+
+    /// <summary>Each element must be in the count once, with one size: each insertion adds it, and no other field has that addition.</summary>
+    private bool CanEmpty(ISymbol field, List<ISymbol> counted)
+    {
+        var insertions = fault.ChangesOf(field).Where(change => change.Inserts).ToList();
+        var ofOthers = counted
+            .Where(other => !SymbolFacts.Same(other, field))
+            .SelectMany(fault.ChangesOf)
+            .SelectMany(AdditionsOf);
+        return StoreUses.Obstacle(fault, field, canResize: false) is null
+            && pairing.SizesIn(field).ToList() is [var first, ..] sizes
+            && sizes.TrueForAll(first.IsSameAs)
+            && insertions.TrueForAll(insertion => AdditionsOf(insertion).Count() == 1)
+            && !insertions.SelectMany(AdditionsOf).Intersect(ofOthers).Any();
+
+        IEnumerable<AccountUpdate> AdditionsOf(CollectionChange change) => pairing.UpdatesOf(change, adds: true);
     }
 
     private bool IsOutlived(ISymbol field) =>
         !field.IsStatic
-        && account.CanSubtract
-        && account is not TraceAccount { IsOwn: true }
-        && !Accounts.IsOwnCounter(account, field);
+        && Account.CanSubtract
+        && Account is not TraceAccount { IsOwn: true }
+        && !Accounts.IsOwnCounter(Account, field);
 
     /// <summary>The fix counts such a change as it counts any other.</summary>
     private bool Empties(MethodDeclarationSyntax method, ISymbol field) =>
@@ -51,7 +91,7 @@ internal sealed class FinalRelease(Fault fault, Account account, ElementSize siz
     /// <summary><c>trace.Subtract(_queue.Sum(item =&gt; item.Length));</c> or a loop that does the same.</summary>
     private bool SubtractsContent(MethodDeclarationSyntax method, ISymbol field) =>
         fault
-            .UpdatesOf(account)
+            .UpdatesOf(Account)
             .Where(update => !update.Adds && method.Contains(update.Node))
             .Select(update =>
                 update.Node.FirstAncestorOrSelf<CommonForEachStatementSyntax>()?.Expression
@@ -62,7 +102,7 @@ internal sealed class FinalRelease(Fault fault, Account account, ElementSize siz
 
     /// <summary>Whether the code may check the account for leaks, or disposes a collection.</summary>
     private bool MayClose(SyntaxNode code, List<ISymbol> fields) =>
-        Accounts.IsReadIn(fault, account, code.Span)
+        Accounts.IsReadIn(fault, Account, code.Span)
         || fields
             .SelectMany(field => Expressions.UsesOf(fault, field))
             .Any(use =>
@@ -91,9 +131,10 @@ internal sealed class FinalRelease(Fault fault, Account account, ElementSize siz
             field.HeldType(),
             fault.Source.ThisStyle.NameOf(field)
         );
-        var locked = Accounts.LockedAt(fault, account, change.Node);
+        var locked = Accounts.LockedAt(fault, Account, change.Node);
         var form = change.IsOfSingleValue ? ChangeForm.Assign : ChangeForm.Clear;
-        var updates = new ChangeUpdates(fault, change with { Form = form }, locked, size, newName);
+        var counted = pairing.SizesIn(field).FirstOrDefault() ?? size;
+        var updates = new ChangeUpdates(fault, change with { Form = form }, locked, counted, newName);
         if (change.IsOfSingleValue)
             return [updates.SubtractionInAdvance(), Line($"{name} = {EmptyValueOf(type)};")];
         if (!CollectionChanges.IsConcurrent(type))
@@ -104,7 +145,7 @@ internal sealed class FinalRelease(Fault fault, Account account, ElementSize siz
         return
         [
             Line($"{name}.Writer.TryComplete();"),
-            Block($"while ({name}.Reader.TryRead(out var {old}))", locked.Subtract(size.For(key: null, old))),
+            Block($"while ({name}.Reader.TryRead(out var {old}))", locked.Subtract(counted.For(key: null, old))),
         ];
     }
 

@@ -8,12 +8,14 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counters;
 
-/// <summary>A <c>[CountsMemory]</c> field that a fix declares, with a public property and a gauge that read it.</summary>
+/// <summary>A <c>[CountsMemory]</c> field that a fix declares, with a gauge that reads it, or else a method.</summary>
 internal sealed class NewCounter
 {
     private readonly Fault _fault;
     private readonly ISymbol _holder;
-    private readonly string _property;
+
+    /// <summary>The name without a prefix, as in <c>RowsBytes</c>.</summary>
+    private readonly string _title;
     private readonly CounterGauge? _gauge;
 
     private NewCounter(Fault fault, ISymbol holder, string stem, bool isAtomic)
@@ -23,13 +25,9 @@ internal sealed class NewCounter
         // A prefix such as '_' or 's_' belongs to the field only.
         var prefix = stem.IndexOf('_') is var end and <= 1 ? end + 1 : 0;
         var name = stem.Substring(prefix) + "Bytes";
-        var field =
-            prefix > 0 || char.IsLower(name[0])
-                ? stem + "Bytes"
-                : $"_{char.ToLowerInvariant(name[0])}{name.Substring(1)}";
-        field = NewMembers.FreeName(fault, field);
-        _property = NewMembers.FreeName(fault, char.ToUpperInvariant(name[0]) + name.Substring(1));
-        _gauge = CounterGauge.For(fault, holder, _property);
+        var field = NewMembers.FreeName(fault, NewMembers.FieldName(stem, "Bytes"));
+        _title = char.ToUpperInvariant(name[0]) + name.Substring(1);
+        _gauge = CounterGauge.For(fault, holder, _title, owner => Read(owner + field));
         Account = new(Accounts.NameOfCounter(field), field, isAtomic ? Accounts.NameOfInterlocked(fault) : null)
         {
             IsNew = true,
@@ -77,16 +75,21 @@ internal sealed class NewCounter
         if (!_fault.Source.Model.Compilation.Assembly.HasMemoryAttributes())
             edit.Flaw ??=
                 $"a new counter needs [CountsMemory]. Add the package MemTrace.Analyzers to {_fault.Source.Document.Project.AssemblyName}.";
-        edit.HasUnreadCounter = _gauge is null;
-        _gauge?.Declare(edit);
-
-        // A metric reads the property from any thread, and takes no lock.
-        return edit.AddAfterFields(
-            _fault,
-            $"/// <summary>The bytes that {(_holder is IMethodSymbol ? "running calls hold" : $"<c>{_holder.Name}</c> holds")}.</summary>",
-            $"public {type} {_property} => {Accounts.NameOfInterlocked(_fault)}.Read(ref {Account.Target});"
-        );
+        if (!_holder.IsStatic && _fault.Source.Unconstructed.CauseFor(_holder.ContainingType) is { } cause)
+            edit.Flaw ??=
+                $"'{_holder.ContainingType.Name}' {cause}, and a new field would be copied or stored with it. Count the bytes by hand.";
+        (edit.NewCounter, edit.HasUnreadCounter) = (Account.Target, _gauge is null);
+        // A serializer would write a public property, and ignores a method.
+        return _gauge?.Declare(edit)
+            ?? edit.AddAfterFields(
+                _fault,
+                $"/// <summary>Returns the bytes that {(_holder is IMethodSymbol ? "running calls hold" : $"<c>{_holder.Name}</c> holds")}.</summary>",
+                $"public {type} {NewMembers.FreeName(_fault, "Get" + _title)}() => {Read(Account.Target)};"
+            );
     }
+
+    /// <summary>A gauge or a metric reads from any thread, and takes no lock.</summary>
+    private string Read(string counter) => $"{Accounts.NameOfInterlocked(_fault)}.Read(ref {counter})";
 
     /// <summary>A new field would take part in the equality of a record or a struct.</summary>
     private static bool CanDeclare(Fault fault) => fault.Type is ClassDeclarationSyntax;

@@ -188,7 +188,7 @@ internal sealed class RemovedElement
     private bool IsClear(SyntaxNode code) =>
         code is InvocationExpressionSyntax call
         && CopyScope.LocalCollectionOf(_fault, call) is not null
-        && _fault.SymbolOf(call)?.Name == nameof(List<>.Clear);
+        && (_fault.SymbolOf(call) as IMethodSymbol)?.Operation()?.Empties == true;
 
     /// <summary>A null trace and an empty batch are no ways around a count.</summary>
     private SyntaxNode StartOfCount(ExpressionSyntax use) =>

@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -7,17 +8,33 @@ namespace MemTrace.CodeFixes.Editing;
 internal static class NewMembers
 {
     /// <summary>A name that hides nothing, and that no variable of the type hides.</summary>
-    public static string FreeName(Fault fault, string stem)
+    public static string FreeName(Fault fault, string stem) => FreeName(fault.Source, fault.Node, stem);
+
+    /// <summary>The same for the type around any code of a file.</summary>
+    public static string FreeName(AnalyzedDocument source, SyntaxNode place, string stem)
     {
+        var type = place.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? source.Root;
         var name = stem;
         for (var number = 2; IsTaken(); number++)
             name = stem + number;
         return name;
 
         bool IsTaken() =>
-            fault.Type.DescendantTokens().Any(token => token.ValueText == name)
-            || !fault.Source.Model.LookupSymbols(fault.Node.SpanStart, name: name).IsEmpty;
+            type.DescendantTokens().Any(token => token.ValueText == name)
+            || !source.Model.LookupSymbols(place.SpanStart, name: name).IsEmpty;
     }
+
+    /// <summary>The name of a private field that belongs to another member: <c>_rowsBytes</c> for <c>_rows</c> and for <c>Rows</c>.</summary>
+    public static string FieldName(string member, string suffix) =>
+        member.IndexOf('_') is 0 or 1 || char.IsLower(member[0])
+            ? member + suffix
+            : $"_{char.ToLowerInvariant(member[0])}{member.Substring(1)}{suffix}";
+
+    /// <summary>Adds a field after those that open the type.</summary>
+    public static SourceEdit AddField(this SourceEdit edit, TypeDeclarationSyntax type, string line) =>
+        type.Members.TakeWhile(member => member is FieldDeclarationSyntax).LastOrDefault() is { } last
+            ? edit.Insert(Comments.End(last), edit.Source.Layout.EndOfLine + TextOf(edit, last, [line]))
+            : edit.AddFirst(type, [line]);
 
     /// <summary>Adds a member after the fields and constructors that open the type.</summary>
     public static SourceEdit AddAfterFields(this SourceEdit edit, Fault fault, params string[] lines) =>
@@ -33,25 +50,33 @@ internal static class NewMembers
             { } last
         )
             return edit.AddAfter(last, lines);
-        var end = edit.Source.Layout.EndOfLine;
-        return edit.Insert(members[0].FullSpan.Start, TextOf(edit, members[0], lines) + end + end);
+        return edit.AddFirst(type, lines);
     }
 
     /// <summary>Adds a member after all others, but before the nested types.</summary>
     public static SourceEdit AddLast(this SourceEdit edit, Fault fault, params string[] lines) =>
-        edit.AddAfter(
-            ((TypeDeclarationSyntax)fault.Type).Members.Last(member => member is not BaseTypeDeclarationSyntax),
-            lines
-        );
+        edit.AddLast((TypeDeclarationSyntax)fault.Type, lines);
+
+    public static SourceEdit AddLast(this SourceEdit edit, TypeDeclarationSyntax type, params string[] lines) =>
+        edit.AddAfter(type.Members.Last(member => member is not BaseTypeDeclarationSyntax), lines);
 
     public static string[] Method(Fault fault, string head, params NewStatement[] body) =>
-        [.. NewStatement.Braced(head, body).Lines("", fault.Source.Layout)];
+        Method(fault.Source.Layout, head, body);
+
+    public static string[] Method(SourceLayout layout, string head, params NewStatement[] body) =>
+        [.. NewStatement.Braced(head, body).Lines("", layout)];
 
     /// <summary>The shortest name of a type in the finding's file. Null if the project does not reference it.</summary>
     public static string? NameOf(Fault fault, string metadataName) =>
         fault
             .Source.Model.Compilation.GetTypeByMetadataName(metadataName)
             ?.ToMinimalDisplayString(fault.Source.Model, fault.Node.SpanStart);
+
+    private static SourceEdit AddFirst(this SourceEdit edit, TypeDeclarationSyntax type, string[] lines)
+    {
+        var (first, end) = (type.Members[0], edit.Source.Layout.EndOfLine);
+        return edit.Insert(first.FullSpan.Start, TextOf(edit, first, lines) + end + end);
+    }
 
     private static SourceEdit AddAfter(this SourceEdit edit, MemberDeclarationSyntax above, string[] lines)
     {

@@ -20,6 +20,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     private readonly SourceLayout _layout = source.Layout;
     private readonly List<TextSpan> _outdated = [];
     private readonly List<SourceEdit> _others = [];
+    private readonly Dictionary<ArrowExpressionClauseSyntax, NewStatement[]> _blocks = [];
 
     /// <summary>The file.</summary>
     public AnalyzedDocument Source => source;
@@ -33,8 +34,11 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Whether the edit subtracts the sizes of elements that leave a collection. That is right on a path that has stored them.</summary>
     public bool FollowsCollection { get; set; }
 
-    /// <summary>Whether the edit writes every update of its count. It is then right even where the analysis cannot follow it (MT5001).</summary>
+    /// <summary>Whether the edit writes every update of its count. It may then cause MT5001, except for its holder and its <see cref="NewCounter"/>.</summary>
     public bool WritesWholeCount { get; set; }
+
+    /// <summary>The name of the counter that the edit declares, or null.</summary>
+    public string? NewCounter { get; set; }
 
     /// <summary>Why the edit is wrong, though the check might pass it. It completes "This fix changes nothing, because".</summary>
     public string? Flaw { get; set; }
@@ -266,8 +270,19 @@ internal sealed class SourceEdit(AnalyzedDocument source)
             ? _layout.Open(indent) + inner + "get" + _layout.Open(inner) + Lines(statements, inner + _layout.Unit) + inner + "}" + end + indent + "}"
             : _layout.Open(indent) + Lines(statements, inner) + indent + "}";
         var last = arrow.GetLastToken().GetNextToken();
+        _blocks[arrow] = statements;
         return Replace(
             TextSpan.FromBounds(arrow.ArrowToken.GetPreviousToken().Span.End, last.IsKind(SyntaxKind.SemicolonToken) ? last.Span.End : arrow.Span.End), text);
+    }
+
+    /// <summary>Takes back the block that the edit has made of an expression body, so that it can be written with more statements. Null if there is none.</summary>
+    public NewStatement[]? TakeBlock(ArrowExpressionClauseSyntax arrow)
+    {
+        if (!_blocks.TryGetValue(arrow, out var statements))
+            return null;
+        _changes.RemoveAll(change => change.Span.Contains(arrow.Span));
+        _blocks.Remove(arrow);
+        return statements;
     }
 
     private static bool IsInList(StatementSyntax statement) => statement.Parent is BlockSyntax or SwitchSectionSyntax or GlobalStatementSyntax;

@@ -1,9 +1,12 @@
+using MemTrace.Analyzers.Collections;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using MemTrace.Analyzers.Contracts;
-using MemTrace.CodeFixes.Copies;
-using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Reporters;
 
@@ -28,6 +31,8 @@ internal sealed class OwnedLosses(Fault fault, Func<Fault, CopyPlace, IEnumerabl
     {
         if (assignment.Left is ElementAccessExpressionSyntax { ArgumentList.Arguments: [var index] } element)
         {
+            if (!Repetition.IsSafe(fault, index.Expression))
+                return [];
             if (MethodOf(element.Expression, "TryGetValue") is { } find)
                 return Found(assignment, name => element.Expression + ".TryGetValue(" + index + ", out var " + name + ")", find.Parameters[1].Type);
             // The compiler does not remember what was tested of an element: it gets a name.
@@ -41,25 +46,29 @@ internal sealed class OwnedLosses(Fault fault, Func<Fault, CopyPlace, IEnumerabl
 
     private IEnumerable<SourceEdit> OfCall(InvocationExpressionSyntax call, MemberAccessExpressionSyntax member)
     {
-        if (!call.ArgumentList.Arguments.All(static argument => Effects.IsPure(argument)))
+        if (!call.ArgumentList.Arguments.All(argument => Repetition.IsSafe(fault, argument.Expression))
+            || (fault.SymbolOf(call) as IMethodSymbol)?.KnownOperation() is not { Effect: CollectionEffect.Remove } removal)
             return [];
-        switch (member.Name.Identifier.ValueText, call.ArgumentList.Arguments)
+        switch (removal.Target, call.ArgumentList.Arguments)
         {
-            case ("Clear", []):
+            case (ElementTarget.All, []):
                 return OfValue(call, member.Expression);
-            case ("RemoveAt", [var index]):
-                return _model.GetTypeInfo(member.Expression, fault.CancellationToken).Type is { } list && TypeShapes.SequenceElement(list) is { } inner
-                    ? OfNamed(call, member.Expression + "[" + index + "]", symbol: null, inner)
+            case (ElementTarget.AtIndex, [var index]):
+                return _model.GetTypeInfo(member.Expression, fault.CancellationToken).Type is { } list && FrameworkTypes.HeldIn(list) is { } inner
+                    && CollectionAccess.ElementAt(list, member.Expression.ToString(), index.ToString()).Value is { } element
+                    ? OfNamed(call, element, symbol: null, inner)
                     : [];
-            case ("Remove" or "TryRemove", [var key, ..]):
+            case (ElementTarget.AtKey, [var key, ..]):
                 var method = member.Name.Identifier.ValueText;
                 // Its result is needed: the value is looked up first.
                 if (IsWholeStatement(call) && MethodOf(member.Expression, method) is { } remove)
                     return Instead(call, name => member.Expression + "." + method + "(" + key + ", out var " + name + ")", remove.Parameters[1].Type);
                 if (MethodOf(member.Expression, "TryGetValue") is { } find)
                     return Found(call, name => member.Expression + ".TryGetValue(" + key + ", out var " + name + ")", find.Parameters[1].Type);
-                // What is removed by itself has a name already.
-                return OfValue(call, key.Expression);
+                return [];
+            case (ElementTarget.AtNode or ElementTarget.EqualToProbe, [var item]):
+                // What is removed by itself has a name already, unless another value can equal it.
+                return fault.TypeOf(item.Expression) is { } type && !ElementEquality.IsWritten(type) ? OfValue(call, item.Expression) : [];
             default:
                 return [];
         }

@@ -74,7 +74,7 @@ internal static class ViewCopies
         var members = slices.ConvertAll(slice => slice.Path.Substring(part.Path.Length + 1));
         var old =
             part.Path == ElementSize.Value ? ElementSize.Value
-            : Effects.IsPure(part.Code) ? code
+            : Repetition.IsSafe(fault, part.Code) ? code
             : null;
         if (old is null || members.Exists(member => member.Contains('.')))
             return null;

@@ -13,28 +13,32 @@ internal sealed class CounterGauge
 {
     private readonly Fault _fault;
     private readonly ISymbol _holder;
-    private readonly string _property;
+    private readonly string _title;
     private readonly Registration _registration;
 
     /// <summary>The method that registers at its first call. Null if the constructors do.</summary>
     private readonly string? _method;
 
-    private CounterGauge(Fault fault, ISymbol holder, string property)
+    private CounterGauge(Fault fault, ISymbol holder, string title, Func<string, string> read)
     {
-        (_fault, _holder, _property) = (fault, holder, property);
-        _registration = new(holder, TraceMembers.Gauge, (owner, _) => owner + property);
+        (_fault, _holder, _title) = (fault, holder, title);
+        _registration = new(holder, TraceMembers.Gauge, (owner, _) => read(owner));
         var hasConstructorsHere =
             _registration.ObstacleIn(new(fault.Source)) is null
             && _registration.Constructors.TrueForAll(code => code.SyntaxTree == fault.Type.SyntaxTree);
-        _method = hasConstructorsHere ? null : NewMembers.FreeName(fault, $"Ensure{property}Gauge");
+        _method = hasConstructorsHere ? null : NewMembers.FreeName(fault, $"Ensure{title}Gauge");
     }
 
     /// <inheritdoc cref="Account.Prelude"/>
     public string? Prelude => _method is null ? null : _method + "();";
 
     /// <summary>Null if the project lacks the runtime.</summary>
-    public static CounterGauge? For(Fault fault, ISymbol holder, string property) =>
-        TraceMembers.TypeIn(fault.Source.Model.Compilation) is null ? null : new(fault, holder, property);
+    /// <param name="fault">The finding.</param>
+    /// <param name="holder">The member whose bytes are counted.</param>
+    /// <param name="title">The counter's part in the names of new members.</param>
+    /// <param name="read">Writes a read of the counter. It gets the text before a member of the owner.</param>
+    public static CounterGauge? For(Fault fault, ISymbol holder, string title, Func<string, string> read) =>
+        TraceMembers.TypeIn(fault.Source.Model.Compilation) is null ? null : new(fault, holder, title, read);
 
     public SourceEdit Declare(SourceEdit edit)
     {
@@ -44,8 +48,9 @@ internal sealed class CounterGauge
 
         var (modifiers, flag) = (
             _holder.IsStatic ? "private static" : "private",
-            NewMembers.FreeName(_fault, $"_has{_property}Gauge")
+            NewMembers.FreeName(_fault, $"_has{_title}Gauge")
         );
+        _registration.EndInDispose(edit, type, isReadOnly: false);
         var call = _registration.Statement(
             [.. TraceNode.FieldsBeside(_holder), .. CapturableParameters(type)],
             edit,

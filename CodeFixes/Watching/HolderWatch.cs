@@ -37,7 +37,7 @@ internal static class HolderWatch
             isHidden ? $"{WalkStops.Reason}. Count these bytes by hand."
             : CountObstacles.IsPartlyCounted(fault, fault.Holder!)
                 ? "some of its bytes are counted already, and would be counted twice. Correct that count by hand."
-            : ObstacleIn(file.Document.Project);
+            : UnannotatedCounter.Obstacle(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
         return obstacle is null
             ? WatchEdit.Of(fault.Source, declaration)
             : WatchEdit.Refuse(new(fault.Source), obstacle);

@@ -11,6 +11,9 @@ namespace MemTrace.CodeFixes.Watching;
 /// <param name="lastArguments">Writes the body of the function and what follows it. It gets the text before a member of the owner, and the file.</param>
 internal sealed class Registration(ISymbol member, string method, Func<string, SourceEdit, string> lastArguments)
 {
+    /// <summary>The field that keeps the registration for <c>Dispose</c>. Null if nothing ends it.</summary>
+    private string? _field;
+
     /// <summary>The written constructors that do not call another one. A primary constructor is its type's declaration.</summary>
     public List<SyntaxNode> Constructors { get; } =
     [
@@ -40,12 +43,17 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>Adds the call to each constructor. If there is none, one is declared in the given part of the class.</summary>
     public SourceEdit AddToConstructors(SourceEdit edit, TypeDeclarationSyntax type)
     {
+        EndInDispose(edit, type, isReadOnly: true);
         foreach (var constructor in Constructors.Cast<ConstructorDeclarationSyntax>())
             AddTo(constructor, edit.At(constructor));
         if (Constructors is [])
             Declare(type, edit.At(type));
         return edit;
     }
+
+    /// <summary>Call it before <see cref="Statement"/>, which then stores the registration.</summary>
+    public void EndInDispose(SourceEdit edit, TypeDeclarationSyntax type, bool isReadOnly) =>
+        _field = RegistrationEnd.Write(edit, type, member, method, isReadOnly);
 
     public NewStatement Statement(IEnumerable<ISymbol> inScope, SourceEdit edit, int position)
     {
@@ -56,7 +64,8 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
         var arguments = member.IsStatic
             ? $"typeof({member.ContainingType.ToMinimalDisplayString(model, position)}), {modifier}_ => {lastArguments("", edit)}"
             : $"this, {modifier}self => {lastArguments("self.", edit)}";
-        return NewStatement.Line($"{TraceNode.Of(member, inScope, edit, position)}.{method}({arguments});");
+        var call = $"{TraceNode.Of(member, inScope, edit, position)}.{method}({arguments});";
+        return NewStatement.Line(_field is null ? call : $"{_field} = {call}");
     }
 
     private bool MayHaveInactiveConstructor(SyntaxNode part) =>

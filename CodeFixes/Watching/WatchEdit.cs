@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.States;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -32,34 +32,47 @@ internal static class WatchEdit
         )
             return Refuse(edit, "a timer would run the code of a getter. Store the value in a field.");
 
+        if (WatchLimits.Of(field, own.Source.Unconstructed) is { } limit)
+            return Refuse(edit, $"{limit}, so a watch can miss its bytes. Count them by hand.");
+
+        var values = new FieldValues(own.Source, field, declaration);
+        if (values.IsSharedCollection)
+            return values.AreNeverNull
+                ? WatchValues()
+                : Refuse(
+                    edit,
+                    $"'{field.Name}' is given a collection that may be null. Watch that collection where it is created."
+                );
+
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
             owner + TraceNode.NameOf(field) + KindIn(file)
         );
         if (registration.ObstacleIn(edit) is not { } obstacle)
         {
             registration.AddToConstructors(edit, declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!);
-            return edit.IsPossible
+            return edit.IsPossible || edit.Flaw is not null
                 ? edit
-                : Refuse(edit, "a comment of a constructor would be lost. Give that constructor a block.");
+                : Refuse(edit, "a comment of a constructor or of 'Dispose' would be lost. Give that member a block.");
         }
 
-        if (OnlyValueOf(field, declaration, own.Source.Model) is not { } value)
+        if (RegistrationEnd.IsDue(field))
             return Refuse(
+                edit,
+                $"{obstacle}, so 'Dispose' could not end the watch. Write an ordinary class with an ordinary constructor."
+            );
+        return values is { IsOnlyInitialized: true, AreNeverNull: true }
+            ? WatchValues()
+            : Refuse(
                 edit,
                 $"{obstacle}, and '{field.Name}' does not keep one object from its initializer. Make it a read-only collection."
             );
 
-        var primary = field.ContainingType.InstanceConstructors.Where(one =>
-            !field.IsStatic && one.DeclaringSyntaxReferences.Any(code => code.GetSyntax() is TypeDeclarationSyntax)
-        );
-        var node = TraceNode.Of(field, primary.SelectMany(constructor => constructor.Parameters), own, value.SpanStart);
-
-        // 'new()' and '[]' take their type from the field.
-        var type = value is ObjectCreationExpressionSyntax or InvocationExpressionSyntax
-            ? ""
-            : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(own.Source.Model, value.SpanStart)}>";
-        own.Insert(value.SpanStart, $"{node}.{TraceMembers.Watch}{type}(").Insert(value.Span.End, KindIn(own) + ")");
-        return edit;
+        SourceEdit WatchValues()
+        {
+            foreach (var value in values.All)
+                WatchValue(field, value, edit.At(value), KindIn(edit.At(value)));
+            return edit;
+        }
 
         string KindIn(SourceEdit file)
         {
@@ -74,21 +87,28 @@ internal static class WatchEdit
         return edit;
     }
 
-    /// <summary>The initializer, if it gives an object and nothing can replace that. <c>Watch</c> throws for null.</summary>
-    private static ExpressionSyntax? OnlyValueOf(ISymbol field, SyntaxNode declaration, SemanticModel model)
+    /// <summary>Only the parameters of the constructor are in scope, because a field that has a trace may get it later.</summary>
+    private static void WatchValue(ISymbol field, ExpressionSyntax value, SourceEdit edit, string kind)
     {
-        var slot = AccessSlot.Of(field);
-        var isPermanent =
-            (slot.IsReadOnly || field.DeclaredAccessibility == Accessibility.Private)
-            && !Declarations.Of(field.ContainingType).SelectMany(Assignments.NamesIn).Contains(field.Name);
-        var value = declaration.ChildNodes().OfType<EqualsValueClauseSyntax>().FirstOrDefault()?.Value;
-        var isObject = value switch
-        {
-            BaseObjectCreationExpressionSyntax or ArrayCreationExpressionSyntax or CollectionExpressionSyntax => true,
-            InvocationExpressionSyntax or IdentifierNameSyntax => model.GetTypeInfo(value).Nullability.FlowState
-                == NullableFlowState.NotNull,
-            _ => false,
-        };
-        return isPermanent && isObject && slot.Type!.IsReferenceType ? value : null;
+        var model = edit.Source.Model;
+        var constructors = field.ContainingType.InstanceConstructors.Where(one =>
+            !field.IsStatic && one.DeclaringSyntaxReferences.Any(code => IsScopeOfValue(code.GetSyntax()))
+        );
+        var node = TraceNode.Of(
+            field,
+            constructors.SelectMany(constructor => constructor.Parameters),
+            edit,
+            value.SpanStart
+        );
+        // 'new()' and '[]' take their type from the field.
+        var type = value is ObjectCreationExpressionSyntax or InvocationExpressionSyntax
+            ? ""
+            : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(model, value.SpanStart)}>";
+        edit.Insert(value.SpanStart, $"{node}.{TraceMembers.Watch}{type}(").Insert(value.Span.End, kind + ")");
+
+        bool IsScopeOfValue(SyntaxNode constructor) =>
+            value.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is { } written
+                ? constructor == written
+                : constructor is TypeDeclarationSyntax;
     }
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Ir;
@@ -33,7 +34,7 @@ internal static class DroppedOwners
         where !WithHelpers(member, context).Any(step => UsesElement(step, found.Content.ContainingType))
         from call in MemberOperations.Of(member, context).OfType<IInvocationOperation>()
         where
-            MemberOperations.HasTag(call, "removes")
+            MemberOperations.OperationOf(call)?.Effect == CollectionEffect.Remove
             && SymbolFacts.Same(MemberOperations.MemberOf(call.Instance), collection)
         let site = SourceSite.Of(call.Syntax)
         let reason = Remedy.OwnField.For(

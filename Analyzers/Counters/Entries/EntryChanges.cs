@@ -1,4 +1,6 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -44,7 +46,7 @@ internal sealed class EntryChanges(Func<ISymbol?, bool> isLender, LoweringContex
                 store.Target,
                 added: null
             ),
-            IInvocationOperation { Instance: { } list } call when MemberOperations.HasTag(call, "adds") => Change(
+            IInvocationOperation { Instance: { } list } call when OnlyAdds(call) => Change(
                 step,
                 list,
                 added: call.Arguments
@@ -65,9 +67,14 @@ internal sealed class EntryChanges(Func<ISymbol?, bool> isLender, LoweringContex
             _ => MemberOperations.MemberOf(target)?.ContainingType.IsReferenceType == true,
         };
 
+    private static bool OnlyAdds(IInvocationOperation call) =>
+        MemberOperations.OperationOf(call)?.Effect is CollectionEffect.Insert or CollectionEffect.GetOrInsert
+        && CountingTypes.IsCollection(call.TargetMethod.ContainingType);
+
     private static bool MayResize(IInvocationOperation call) =>
-        MemberOperations.HasTag(call, "removes")
-        || MemberOperations.HasTag(call, "moves")
+        MemberOperations.OperationOf(call)
+            is { Effect: CollectionEffect.Remove }
+                or { MayChange: true, IsPresumed: false }
         || MemberOperations.HasTag(call, "writes")
         || MemberOperations.HasTag(call, "resizes");
 

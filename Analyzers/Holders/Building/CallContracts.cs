@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
@@ -64,7 +65,14 @@ internal static class CallContracts
 
     /// <summary>Whether a library member neither stores the argument nor writes payload to it.</summary>
     public static bool IsAuxiliary(this IParameterSymbol parameter) =>
-        ModelTable.Shipped.HasTag("auxiliary", parameter.ContainingType.Name, parameter.Name);
+        ModelTable.Shipped.HasTag("auxiliary", parameter.ContainingType.Name, parameter.Name)
+        || CollectionMembers.RoleOf(parameter) == ArgumentRole.Probe;
+
+    /// <summary>Whether a library member puts an argument into its collection.</summary>
+    public static bool Inserts(this IMethodSymbol method) => method.Operation()?.Inserts == true;
+
+    /// <summary>Whether a library member takes elements out of its collection, and puts none in.</summary>
+    public static bool OnlyRemoves(this IMethodSymbol method) => method.Operation()?.Effect == CollectionEffect.Remove;
 
     /// <summary>Whether a row of the models names a library member, or the member that it overrides.</summary>
     public static bool HasTag(this IMethodSymbol method, string tag) =>

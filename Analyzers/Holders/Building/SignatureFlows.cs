@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
@@ -58,14 +59,25 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
                 );
         }
 
+        StoreArguments();
+    }
+
+    /// <summary>A member that the table of collections lacks may keep what it gets.</summary>
+    private void StoreArguments()
+    {
+        var operation = call.Method.Operation();
+        if (operation is not ({ Inserts: true } or { Effect: CollectionEffect.Unknown }))
+            return;
+
+        var target = Math.Max(call.Self, operation.Roles.IndexOf(ArgumentRole.Collection) + 1);
+        var collection = target == 0 ? _open.ContainingType : _open.Parameters[target - 1].Type;
         // An immutable collection returns a new one, and stays as it is.
-        var self = call.Self == 0 ? _open.ContainingType : _open.Parameters[0].Type;
-        if (call.Method.HasTag("inserts") && !SymbolFacts.Same(self, _open.ReturnType))
+        if (!SymbolFacts.Same(collection, _open.ReturnType))
             writer.Link(
-                Gather(self, port => port != call.Self),
-                call.Arguments[call.Self],
+                Gather(collection, port => port != target),
+                call.Arguments[target],
                 EdgeKind.Write,
-                isPossible: call.Method.HasTag("weak")
+                isPossible: !operation.Inserts || call.Method.HasTag("weak")
             );
     }
 
@@ -109,13 +121,13 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             );
         var isNew =
             makesContainer && declared is not ITypeParameterSymbol && !result.Shape.IsView && !declared.IsTask();
-        var isTakenOut = declared is ITypeParameterSymbol && call.Method.HasTag("removes");
+        var isTakenOut = declared is ITypeParameterSymbol && call.Method.OnlyRemoves();
         result.Allocation =
             isNew ? Allocation.New
             : isTakenOut ? Allocation.Removed
             : Allocation.None;
         // set.Remove(item) on an immutable set returns nothing of its argument.
-        var onlySelects = call.Method.HasTag("removes") || call.Method.HasTag("selects");
+        var onlySelects = call.Method.OnlyRemoves() || call.Method.HasTag("selects");
         var parts = Gather(declared, port => port == call.Self || !onlySelects);
         writer.Link(parts, result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }

@@ -34,6 +34,7 @@ internal enum Remedy
     TakeElement,
     UseVariable,
     LookUpKey,
+    LookUpElement,
     HandleRefusal,
     DrainChannel,
     CountInCallee,

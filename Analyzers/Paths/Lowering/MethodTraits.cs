@@ -123,7 +123,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             )
             | If(_isLibrary && HasRow("copies"), CalleeTraits.CopiesBytes)
             | If(_isLibrary && HasRow("unknown"), CalleeTraits.Unknown)
-            | If(_isLibrary && HasRow("moves"), CalleeTraits.MovesElements)
+            | If(method.KnownOperation()?.MayChange == true, CalleeTraits.MovesElements)
             | If(_isLibrary && HasRow("waits"), CalleeTraits.Waits)
             | InferredFor(method.Definition(), context.Inferred);
     }

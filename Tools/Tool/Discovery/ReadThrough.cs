@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Collections;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -32,22 +34,27 @@ internal sealed class ReadThrough(SolutionCode code)
         var uses = code.BodyOf(method)
             .Select(UseOf)
             .Where(use => ValueOf(code, use.Table?.Type) == value)
-            .Select(use => use.Name)
-            .ToHashSet();
-        var testsKey = uses.Overlaps(["TryGetValue", "ContainsKey", "GetOrAdd"]);
-        var readsValue = uses.Overlaps(["TryGetValue", "Item", "GetOrAdd"]);
-        return testsKey && readsValue && uses.Overlaps(["Add", "TryAdd", "GetOrAdd"]);
+            .Select(use => use.Method!)
+            .ToList();
+        return uses.Exists(use => use.Operation()?.Effect == CollectionEffect.GetOrInsert)
+            || (
+                uses.Exists(use => use.TestsKey())
+                && uses.Exists(ReadsValue)
+                && uses.Exists(use => use.Operation()?.Inserts == true)
+            );
     }
 
-    private static (IOperation? Table, string Name) UseOf(IOperation step) =>
+    private static bool ReadsValue(IMethodSymbol method) =>
+        method.Operation() is { Effect: CollectionEffect.Read, Target: ElementTarget.AtKey }
+        && (!method.TestsKey() || method.Parameters.Any(parameter => parameter.RefKind == RefKind.Out));
+
+    private static (IOperation? Table, IMethodSymbol? Method) UseOf(IOperation step) =>
         step switch
         {
-            IInvocationOperation call => (call.Instance, call.TargetMethod.Name),
-            IPropertyReferenceOperation { Parent: IAssignmentOperation store } element when store.Target == element => (
-                element.Instance,
-                "Add"
-            ),
-            IPropertyReferenceOperation { Property.IsIndexer: true } element => (element.Instance, "Item"),
-            _ => (null, ""),
+            IInvocationOperation call => (call.Instance, call.TargetMethod),
+            IPropertyReferenceOperation { Property.SetMethod: { } setter, Parent: IAssignmentOperation store } element
+                when store.Target == element => (element.Instance, setter),
+            IPropertyReferenceOperation { Property.GetMethod: { } getter } element => (element.Instance, getter),
+            _ => default,
         };
 }

@@ -20,13 +20,15 @@ internal static class FixReport
         output.WriteLine($"{verb} {Words.Count(result.Files.Count, "file")}{(result.Files.Count > 0 ? ':' : '.')}");
         foreach (var file in result.Files)
             output.WriteLine($"  {Words.Printable(file.PathFrom(folder))}");
+        foreach (var total in result.Totals)
+            output.WriteLine(Words.Printable(total));
         foreach (var type in result.NewDisposables)
             output.WriteLine(
                 $"'{type}' gets a 'Dispose'. Make sure that its owner calls it, or its bytes stay counted."
             );
         foreach (var counter in result.UnreadCounters)
             output.WriteLine(
-                $"Nothing reads '{counter}' yet. Pass its property to a metric, or to MemoryTrace.Gauge of the package MemTrace."
+                $"Nothing reads '{counter}' yet. Pass its new 'Get' method to a metric, or to MemoryTrace.Gauge of the package MemTrace."
             );
         output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
         foreach (var note in result.Notes)

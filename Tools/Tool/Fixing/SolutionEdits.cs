@@ -35,6 +35,10 @@ internal sealed class SolutionEdits(Solution loaded)
     /// <summary>The names of the counters that the edits have declared where the runtime is missing.</summary>
     public Task<List<string>> NewUnreadCountersAsync(Solution edited) => NewNamesAsync(edited, UnreadCountersInAsync);
 
+    /// <inheritdoc cref="NewCounts.DescribeAsync"/>
+    public Task<List<string>> TotalsAsync(Solution edited) =>
+        NewCounts.DescribeAsync(loaded, edited, Edited(loaded, edited));
+
     private async Task<List<string>> NewNamesAsync(Solution edited, Func<Document, Task<IEnumerable<string>>> namesIn)
     {
         List<string> names = [];

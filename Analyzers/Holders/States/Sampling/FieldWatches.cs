@@ -12,6 +12,14 @@ internal sealed class FieldWatches(FlowGraph graph)
 {
     private readonly Dictionary<AccessSlot, FieldWatch?> _watches = [];
 
+    private readonly UnconstructedObjects _unconstructed = new(
+        graph.Projects.Projects.Where(project => !project.IsTest).Select(project => project.Compilation),
+        graph.Cancellation
+    )
+    {
+        IsInFile = graph.Footprint.IsInFile,
+    };
+
     private ILookup<AccessSlot, WatchCall> Calls =>
         field ??= graph
             .Projects.Projects.SelectMany(project =>
@@ -52,6 +60,7 @@ internal sealed class FieldWatches(FlowGraph graph)
         var lasting = calls.FindAll(watch => watch.IsForOwnObject && DoubtAbout(watch) is null);
         var doubt =
             RunsUnderNativeAot(type) ? "a watch measures nothing under Native AOT"
+            : WatchLimits.Of(field.Field, _unconstructed) is { } limit ? limit
             : constructors is not [] && constructors.TrueForAll(constructor => AlwaysWatches(constructor, lasting, []))
                 ? null
             : calls.Select(DoubtAbout).FirstOrDefault(reason => reason is not null)

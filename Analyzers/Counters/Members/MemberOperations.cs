@@ -1,10 +1,11 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
-namespace MemTrace.Analyzers.Counters.Entries;
+namespace MemTrace.Analyzers.Counters.Members;
 
 /// <summary>Reads the operations of a member, without paths.</summary>
 internal static class MemberOperations
@@ -33,6 +34,10 @@ internal static class MemberOperations
     public static bool HasTag(IInvocationOperation call, string tag) =>
         call.TargetMethod.IsLibrary()
         && ModelTable.Shipped.HasTag(tag, call.TargetMethod.ContainingType.Name, call.TargetMethod.Name);
+
+    /// <summary>What a call of a .NET member does with the elements of its receiver, or null.</summary>
+    public static CollectionOperation? OperationOf(IInvocationOperation call) =>
+        call.TargetMethod.IsLibrary() ? call.TargetMethod.Operation() : null;
 
     /// <summary>What a local is set to anywhere in its member. A collection stands for its elements, and a call for its <c>out</c> values.</summary>
     public static IEnumerable<IOperation> ValuesOf(ILocalReferenceOperation use)
