@@ -16,7 +16,10 @@ public sealed class AnalyzedOperationTests
     {
         var collection = TestedCollection.Named(name);
 
-        var results = await FindingsAsync(collection, collection.Calls(), OperationProgram.WithoutUpdate);
+        // A write through a reference to an element is a stated limit.
+        var calls = collection.Calls().FindAll(call => call.Method.Name != "get_ValueRef");
+
+        var results = await FindingsAsync(collection, calls, OperationProgram.WithoutUpdate);
 
         Assert.Empty(
             from result in results

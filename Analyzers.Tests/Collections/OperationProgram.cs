@@ -101,7 +101,12 @@ internal static class OperationProgram
 
                 public void Put(int id, E item) { {{collection.Insertion}} _bytes += item.Length; }
 
-                public async Task Change(int id, E item, List<string> log) { {{call.Statements()}} }
+                public async Task Change(int id, Func<E> next, List<string> log) { {{(
+                call with
+                {
+                    Element = "next()",
+                }
+            ).Statements()}} }
             }
             """;
 

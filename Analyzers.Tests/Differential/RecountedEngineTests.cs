@@ -23,7 +23,7 @@ public sealed class RecountedEngineTests
 
     /// <summary>Shapes that few seeds have. A change to the generator needs new seeds for them.</summary>
     [Theory]
-    [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Repaired))]
+    [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Refused))]
     [InlineData(228, "the disposal has the same wrong amount", nameof(EngineOutcome.Refused))]
     [InlineData(251, "a stored cost is assigned to the counter", nameof(EngineOutcome.Undecided))]
     [InlineData(254, "elements move to a field with its own count", nameof(EngineOutcome.Repaired))]
@@ -33,7 +33,7 @@ public sealed class RecountedEngineTests
     [InlineData(998, "a constant is added to a trace for each element", nameof(EngineOutcome.Undecided))]
     [InlineData(1005, "the sum of one field is beside the clearing of another", nameof(EngineOutcome.Repaired))]
     [InlineData(1033, "a guessed size would make the counter undecided", nameof(EngineOutcome.Refused))]
-    [InlineData(1066, "a second read gives the element that moves", nameof(EngineOutcome.Repaired))]
+    [InlineData(1066, "a second read gives the element that moves", nameof(EngineOutcome.Refused))]
     [InlineData(1121, "leases are disposed in a copy of their queue", nameof(EngineOutcome.Repaired))]
     [InlineData(1311, "the removals from a later stage disagree", nameof(EngineOutcome.Repaired))]
     [InlineData(1383, "a stage has both a cost and a length", nameof(EngineOutcome.Repaired))]

@@ -93,7 +93,7 @@ public sealed class FixedClassTests
     [Theory]
     [InlineData("_rows[_next] = Next();")]
     [InlineData("_rows.Add(_next, Next());")]
-    [InlineData("int at = 0; _rows[at] = new byte[++at];")]
+    [InlineData("int at = _next; _rows[at] = new byte[++at];")]
     [InlineData("int at = 0; byte[] Step() => new byte[++at]; _rows.Add(at, Step());")]
     public async Task KeyThatALaterArgumentChanges_IsReadFirst(string insertion)
     {

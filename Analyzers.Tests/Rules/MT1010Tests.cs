@@ -11,6 +11,11 @@ public sealed class MT1010Tests
     private const string Library = """
         public sealed record Page(string Key, byte[] Data);
 
+        public static class Roots
+        {
+            public static readonly MemoryTrace Default = new("own");
+        }
+
         public sealed class Pages
         {
             [LendsMemory]
@@ -51,10 +56,14 @@ public sealed class MT1010Tests
         TestContext.Current.TestOutputHelper!.WriteLine(await workspace.TextAsync());
 
         Assert.All(await workspace.FindingsAsync(), finding => Assert.Equal("MT5001", finding.Id));
-        OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
+        // All tests share the default trace, so this program gets a root of its own.
+        string isolated = (await workspace.TextAsync()).Replace("MemoryTrace.Default", "Roots.Default");
+        OwnCacheRun corrected = await OwnCacheRun.OfAsync(
+            await FixWorkspace.CreateAsync([isolated, .. item.Sources.Skip(1), Library])
+        );
         Assert.Empty(corrected.Miscounts);
         Assert.Equal(0, corrected.UncountedWrites);
-        Assert.Equal(corrected.Counted, corrected.Visible);
+        Assert.Equal(corrected.Counted, corrected.Visible());
         Assert.Equal(0, await corrected.EndAsync());
 
         // A copy of a slice keeps fewer bytes alive than the slice did.

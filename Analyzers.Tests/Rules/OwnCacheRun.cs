@@ -90,14 +90,17 @@ internal sealed class OwnCacheRun
         return run;
     }
 
-    /// <summary>The sum of the public properties that a fix has declared for its counters, and the trace.</summary>
-    public long Visible =>
-        Charged
-        + _subject
+    /// <summary>The bytes in the trace, in the class's own properties for its counters, and in gauges of the program's <c>Roots.Default</c>.</summary>
+    public long Visible()
+    {
+        var root = (MemoryTrace)_subject.GetType().Assembly.GetType("Roots")!.GetField("Default")!.GetValue(null)!;
+        root.Measure();
+        var readers = _subject
             .GetType()
             .GetProperties()
-            .Where(reader => reader.Name.EndsWith("Bytes", StringComparison.Ordinal))
-            .Sum(reader => (long)reader.GetValue(_subject)!);
+            .Where(reader => reader.Name.EndsWith("Bytes", StringComparison.Ordinal));
+        return Charged + root.TotalBytes + readers.Sum(reader => (long)reader.GetValue(_subject)!);
+    }
 
     /// <summary>Disposes the object twice, and returns what is left in the trace.</summary>
     public async Task<long> EndAsync()

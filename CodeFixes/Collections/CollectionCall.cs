@@ -23,7 +23,7 @@ internal sealed record CollectionCall(
         {
             (CollectionEffect.Insert, _) when this[Elements] is null => ChangeForm.Insert,
             // A call that can refuse some of the elements does not tell which.
-            (CollectionEffect.Insert, _) when Arguments is [_] && !IsSet(Method.ContainingType) =>
+            (CollectionEffect.Insert, _) when Arguments is [_] && !Method.ContainingType.IsSet() =>
                 ChangeForm.InsertRange,
             (CollectionEffect.GetOrInsert, _) when Arguments is [_, _] => ChangeForm.GetOrAdd,
             (CollectionEffect.Remove, var target) => FormOfRemoval(target),
@@ -44,8 +44,6 @@ internal sealed record CollectionCall(
             ? new(method, operation, [.. arguments.Select(argument => argument.Expression)])
             : null;
     }
-
-    public static bool IsSet(ITypeSymbol type) => type.SelfAndBases().Any(part => part.MetadataName == "ISet`1");
 
     /// <summary>An insertion throws for a taken key, a wrong index or a node of another list. Any argument with an effect may throw too.</summary>
     public bool MayRefuse(Fault fault) =>

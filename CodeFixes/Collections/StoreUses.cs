@@ -59,7 +59,7 @@ internal static class StoreUses
 
     /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
     public static bool ComparesElements(Fault fault, CollectionChange insertion) =>
-        CollectionCall.IsSet(insertion.Store.HeldType())
+        insertion.Store.HeldType().IsSet()
         || Expressions
             .UsesOf(fault, insertion.Store)
             .Select(use => use.Parent?.Parent)
@@ -120,7 +120,7 @@ internal static class StoreUses
         var info = fault.Source.Model.GetTypeInfo(creation, fault.CancellationToken);
         return info is { Type: { } created, ConvertedType: { } declared }
             && (created.IsKnownCollection() || PlainSizes.Has(created))
-            && CollectionCall.IsSet(created) == CollectionCall.IsSet(declared)
+            && created.IsSet() == declared.IsSet()
             && CollectionChanges.IsConcurrent(created) == CollectionChanges.IsConcurrent(declared)
             && (created is not INamedTypeSymbol { Arity: 2 } || declared is INamedTypeSymbol { Arity: 2 });
     }

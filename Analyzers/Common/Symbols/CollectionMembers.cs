@@ -10,6 +10,8 @@ internal static class CollectionMembers
     public static bool IsKnownCollection(this ITypeSymbol type) =>
         CollectionTable.Shipped.Knows(NameOf(type)) && IsSystem(type) && !type.IsInSource();
 
+    public static bool IsSet(this ITypeSymbol type) => type.SelfAndBases().Any(part => part.MetadataName == "ISet`1");
+
     /// <summary>What a method or accessor does with the elements. Null for a constructor, and for a name that says nothing in another type.</summary>
     public static CollectionOperation? Operation(this IMethodSymbol method)
     {

@@ -72,14 +72,21 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         var target = Math.Max(call.Self, operation.Roles.IndexOf(ArgumentRole.Collection) + 1);
         var collection = target == 0 ? _open.ContainingType : _open.Parameters[target - 1].Type;
         // An immutable collection returns a new one, and stays as it is.
-        if (!SymbolFacts.Same(collection, _open.ReturnType))
-            writer.Link(
-                Gather(collection, port => port != target),
-                call.Arguments[target],
-                EdgeKind.Write,
-                isPossible: !operation.Inserts || call.Method.HasTag("weak")
-            );
+        if (SymbolFacts.Same(collection, _open.ReturnType) || call.Arguments[target] is not { } receiver)
+            return;
+
+        var stored = Gather(collection, port => port != target);
+        foreach (var one in collection is IArrayTypeSymbol ? CollectionsIn(receiver) : [receiver])
+            writer.Link(stored, one, EdgeKind.Write, isPossible: !operation.Inserts || call.Method.HasTag("weak"));
     }
+
+    /// <summary><c>AddToAny([_fast, _slow], page)</c> stores into the collections from which its array was made.</summary>
+    private static List<Node> CollectionsIn(Node array) =>
+        Graphs.Closure([array], outer =>
+            outer.Shape.Type is IArrayTypeSymbol
+                ? outer.In.Select(edge => edge.From).Where(part => part.Shape.Kind == ShapeKind.Container)
+                : []
+        );
 
     private static IMethodSymbol? SignatureOf(IParameterSymbol parameter) =>
         (parameter.Type as INamedTypeSymbol)?.DelegateInvokeMethod;
@@ -136,6 +143,11 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
     private bool IsBesideElement(ValueShape variable, int port) =>
         _inputs.Find(input => input.Port == port && input.IsCollection).Variable != variable;
 
+    /// <summary>A <c>TDerived</c> that is constrained to <c>T</c> is a <c>T</c>.</summary>
+    private static bool Fits(ValueShape given, ValueShape wanted) =>
+        given == wanted
+        || ((ITypeParameterSymbol)given.Type).ConstraintTypes.Contains(wanted.Type, SymbolEqualityComparer.Default);
+
     /// <summary>A value of the declared type that is made of the inputs at some ports. Null if none fits.</summary>
     private Node? Gather(ITypeSymbol declared, Func<int, bool> takesPort)
     {
@@ -143,7 +155,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
         [
             .. from wanted in VariablesIn(declared)
             from input in _inputs
-            where input.Variable == wanted.Shape && takesPort(input.Port)
+            where Fits(input.Variable, wanted.Shape) && takesPort(input.Port)
             // The tuples of 'pages.Index()' have the elements, and no reference to their collection.
             let element = input.IsCollection && wanted.Path is not null
                 ? writer.Link(input.Value, writer.Untyped(), isPossible: IsBesideElement(input.Variable, input.Port))!

@@ -177,7 +177,11 @@ internal static class LibraryCalls
     }
 
     private static string NameOf(CallSite call) =>
-        $"{call.Method.ContainingType.Name}.{(call.IsCreation ? "new" : call.Method.Name)}";
+        $"{NameOf(call.Method.ContainingType)}.{(call.IsCreation ? "new" : call.Method.Name)}";
+
+    /// <summary>The models for a <c>Builder</c> are those of a list. That of an immutable set can refuse an element.</summary>
+    private static string NameOf(INamedTypeSymbol type) =>
+        type.ContainingType is not null && type.IsSet() ? nameof(ISet<>) : type.Name;
 
     private static List<string> ParameterTypesOf(CallSite call)
     {
