@@ -18,7 +18,7 @@ public sealed class GuideTests(InstalledTool tool)
     [Fact]
     public void ReadmeAndWorkflow_HaveTheGuidesCommands()
     {
-        var readme = CodeBlock.Under("README.md", "Start");
+        var readme = CodeBlock.Under("README.md", "Check your solution");
         string[] steps =
         [
             "Name the cache",
