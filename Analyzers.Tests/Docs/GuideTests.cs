@@ -19,14 +19,7 @@ public sealed class GuideTests(InstalledTool tool)
     public void ReadmeAndWorkflow_HaveTheGuidesCommands()
     {
         var readme = CodeBlock.Under("README.md", "Check your solution");
-        string[] steps =
-        [
-            "Name the cache",
-            "Map the holders",
-            "Fix what is safe",
-            "Accept the rest for now",
-            "Run the gate",
-        ];
+        string[] steps = ["Set up the solution", "Accept the rest for now", "Run the gate"];
 
         // ReadmeInstall runs this block.
         Assert.Equal(Block("Install"), readme[0]);
@@ -61,10 +54,9 @@ public sealed class GuideTests(InstalledTool tool)
 
     private async Task AdoptAsync()
     {
-        Write("Directory.Build.targets", Block("Add the package"));
-        var advice = await RunAsync(0, Block("Name the cache"));
-        Assert.Matches($"(?s)memtrace map.*memtrace fix.*package MemTrace.*--write-baseline.*{Gate}", advice);
-        Assert.Contains(Block("Name the cache", 1), Read("Tiles/MemTrace.Annotations.txt"));
+        var advice = await RunAsync(0, Block("Set up the solution"));
+        Assert.Matches($"(?s)memtrace map.*memtrace fix.*--write-baseline.*{Gate}", advice);
+        Assert.Contains(Block("Name the cache"), Read("Tiles/MemTrace.Annotations.txt"));
 
         await RunAndCompareAsync(0, "Map the holders");
         await RunAndCompareAsync(1, "Fix what is safe");
@@ -162,8 +154,14 @@ public sealed class GuideTests(InstalledTool tool)
         (await tool.RunAsync(Folder, Arguments(command))).EndedWith(exitCode).Output;
 
     /// <summary>The fixture has a local tool, so <c>dotnet</c> runs <c>memtrace</c> too.</summary>
-    private static string[] Arguments(string command) =>
-        [.. command.Trim().Split(' ').SkipWhile(word => word == "dotnet")];
+    private string[] Arguments(string command) =>
+        [
+            .. command
+                .Trim()
+                .Split(' ')
+                .SkipWhile(word => word == "dotnet")
+                .Select(word => word == "\"$HOME/memtrace-feed\"" ? tool.Feed.Folder : word),
+        ];
 
     private void Patch(string path, string heading)
     {

@@ -7,13 +7,7 @@ namespace MemTrace.Analyzers.Tests.Meta;
 /// <summary>Every rule has its page, made from the rule where it can be, and complete where it cannot.</summary>
 public sealed class RulePageTests
 {
-    /// <summary>MT4004 comes from the build targets, so no analyzer describes it.</summary>
-    private static readonly DiagnosticDescriptor[] s_rules =
-    [
-        .. AnalyzerRules.All
-            .Append(new("MT4004", "Project is not checked", "", "MemTrace.Configuration", DiagnosticSeverity.Error, isEnabledByDefault: true))
-            .OrderBy(rule => rule.Id, StringComparer.Ordinal),
-    ];
+    private static readonly DiagnosticDescriptor[] s_rules = [.. AnalyzerRules.All];
 
     public static TheoryData<string> Ids => new(s_rules.Select(rule => rule.Id));
 

@@ -7,6 +7,7 @@ public sealed class BuildPropertyTests
     [InlineData("MemTraceGenerateAttributes", "no", "MEMTRACE04", "true or false")]
     [InlineData("MemTracePools", "yes", "MEMTRACE04", "true or false")]
     [InlineData("MemTraceFollowReferences", "yes", "MEMTRACE04", "true or false")]
+    [InlineData("MemTraceRequiresCache", "yes", "MEMTRACE04", "true or false")]
     [InlineData("MemTraceFixes", "Attribute", "MEMTRACE04", "All or Attributes")]
     public async Task InvalidValue_IsAnErrorThatListsTheValues(
         string property,

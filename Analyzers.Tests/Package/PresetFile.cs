@@ -25,6 +25,9 @@ internal static class PresetFile
             // Its severity in these modes depends on MemTracePools, and is set in the folder 'pools'.
             if (rule.Id == "MT2007" && mode is "Enforce" or "Strict")
                 continue;
+            // Its severity depends on where the mode is set.
+            if (rule.Id == "MT4004" && mode != "None")
+                continue;
             file.Append('\n');
             file.Append("# ").Append(rule.Title.ToString(null)).Append('\n');
             file.Append("dotnet_diagnostic.").Append(rule.Id).Append(".severity = ").Append(Severity(mode, rule)).Append('\n');

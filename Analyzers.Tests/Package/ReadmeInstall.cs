@@ -11,6 +11,7 @@ internal static class ReadmeInstall
         "docs/reference/install.md",
         "Packages and minimum versions"
     )[0];
+    private static readonly string s_source = CodeBlock.Under("docs/reference/install.md", "The folder feed")[0];
     private static readonly Lazy<Task<(string Name, byte[] Content)[]>> s_packages = new(PackAsync);
 
     /// <summary>What a project file needs to use the repository as its clone.</summary>
@@ -23,12 +24,12 @@ internal static class ReadmeInstall
 
     public static string[] AddAnalyzers(UserFolder user) => Commands(s_add, user).Last();
 
-    /// <summary>Fills the feed, and runs the commands that add it as a source and install the tool.</summary>
+    /// <summary>Fills the feed, and runs the commands that install the tool and add the feed as a source.</summary>
     public static async Task<PackageFeed> CreateFeedAsync(UserFolder user)
     {
         var feed = new PackageFeed(Commands(s_install, user).First()[^1]);
         await FillAsync(feed);
-        foreach (string[] command in Commands(s_install, user).Skip(1))
+        foreach (string[] command in Commands(s_install + s_source, user).Skip(1))
             (await user.RunAsync(".", command)).EndedWith(0);
         return feed;
     }

@@ -7,6 +7,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 public sealed class UncheckedProjectTests
 {
     private const string Off = "<RunAnalyzers>false</RunAnalyzers>";
+    private const string LevelZero = "<WarningLevel>0</WarningLevel>";
     private const string OffInBuilds = "<RunAnalyzersDuringBuild>false</RunAnalyzersDuringBuild>";
 
     private static readonly (string Name, string GivenMode, string Properties, string Expected)[] s_cases =
@@ -19,6 +20,14 @@ public sealed class UncheckedProjectTests
         ("Tests", "Enforce", Off + "<IsTestProject>true</IsTestProject>", ""),
         ("Editor", "Enforce", Off + "<DesignTimeBuild>true</DesignTimeBuild>", ""),
         ("Suppressed", "Enforce", Off + "<NoWarn>CS1591;\n MT4004,CS0436</NoWarn>", ""),
+        ("LevelZero", "Enforce", LevelZero, "warning"),
+        (
+            "LevelZeroAsError",
+            "Enforce",
+            LevelZero + "<MSBuildTreatWarningsAsErrors>true</MSBuildTreatWarningsAsErrors>",
+            "warning"
+        ),
+        ("LevelZeroOtherMode", "Default", LevelZero, ""),
         ("LacksPackage", "Enforce", "<Below>Ann's (1)</Below>", "error"),
         ("HasPackage", "Enforce", "<Below>Ann's (1)</Below><List>Low.list</List>", ""),
         ("LacksAnnotations", "Enforce", "<Below>Plain</Below>", ""),

@@ -33,11 +33,12 @@ public sealed class CheckNoteTests
     public void Other_lines_get_no_note(params string[] members) => Assert.Empty(NotesFor(members));
 
     [Fact]
-    public void A_project_without_the_package_is_named_only_if_another_has_it()
+    public void A_project_without_the_package_is_named_if_another_has_it()
     {
         var (bare, unloaded) = (Project("Bare", hasPackage: "false"), Project("Unloaded", hasPackage: ""));
 
-        Assert.Empty(BuildNotes.Of([bare, unloaded]));
+        Assert.Empty(BuildNotes.Of([unloaded]));
+        Assert.StartsWith("No project has the package", Assert.Single(BuildNotes.Of([bare, unloaded])));
         Assert.EndsWith(": Bare.", Assert.Single(BuildNotes.Of([bare, bare, unloaded, Project("Core", "true")])));
     }
 

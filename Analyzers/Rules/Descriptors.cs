@@ -157,6 +157,12 @@ internal static class Descriptors
         "MemTrace uses the default in place of an invalid value, so it may check less than you intended.",
         customTags: WellKnownDiagnosticTags.CompilationEnd);
 
+    public static readonly DiagnosticDescriptor MT4004UncheckedProject = Create(
+        "MT4004", RuleCategory.Configuration, "Project is not checked",
+        "Project '{0}' sets MemTraceRequiresCache, but none of its LendsMemory or TracksMemory annotations names a member. Correct MemTrace.Annotations.txt beside the project, or run 'memtrace init'. If the cache is gone, remove the property.",
+        "Without an annotated cache, the build would pass whatever the code does with cached bytes.",
+        DiagnosticSeverity.Error, WellKnownDiagnosticTags.CompilationEnd);
+
     public static readonly DiagnosticDescriptor MT5001CouldNotBeChecked = Create(
         "MT5001", RuleCategory.Undecided, "Copy could not be checked",
         "{0} could not be checked{1}. {2}.",

@@ -28,6 +28,15 @@ internal static class OutputFile
             file.Write(reader.CurrentEncoding.GetBytes(text));
         });
 
+    /// <summary>Creates the file, or replaces it as <see cref="ReplaceAll"/> does.</summary>
+    public static void Save(string path, byte[] content)
+    {
+        if (File.Exists(path))
+            ReplaceAll([(path, content)]);
+        else
+            Change(path, () => File.WriteAllBytes(path, content));
+    }
+
     public static void Delete(string path) => Change(path, () => File.Delete(path));
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Common;
@@ -13,6 +14,7 @@ internal static class BuildProperties
     private const string Fixes = "build_property.MemTraceFixes";
     private const string PublishAot = "build_property.PublishAot";
     private const string AotCompatible = "build_property.IsAotCompatible";
+    private const string MissingCache = "build_property._MemTraceSeverityOfMissingCache";
 
     public static bool ChecksPools(AnalyzerOptions options) => IsOn(options, Pools);
 
@@ -35,6 +37,10 @@ internal static class BuildProperties
     /// <summary>A misspelled value counts as <c>Attributes</c>, so that a typo cannot change what a program does.</summary>
     public static bool FixesOnlyAttributes(AnalyzerOptions options) =>
         Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
+
+    /// <summary>What the build targets make of <c>MemTraceRequiresCache</c>. Null if this build does not ask for a cache.</summary>
+    public static DiagnosticSeverity? SeverityOfMissingCache(AnalyzerOptions options) =>
+        Enum.TryParse<DiagnosticSeverity>(Read(options, MissingCache), out var severity) ? severity : null;
 
     private static bool IsOn(AnalyzerOptions options, string key) => Flag(options, key) ?? false;
 

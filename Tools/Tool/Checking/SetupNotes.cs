@@ -1,7 +1,6 @@
-using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
-using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Tool.Checking;
 
@@ -9,18 +8,24 @@ namespace MemTrace.Tool.Checking;
 internal sealed class SetupNotes(string solutionFolder)
 {
     private readonly SortedSet<string> _overridden = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _lackingCache = new(StringComparer.Ordinal);
     private readonly List<LoadedProject> _projects = [];
+
+    public IReadOnlyList<LoadedProject> Targets => _projects;
 
     public void Add(LoadedProject project)
     {
-        if (ProjectSettings.IsModeOverridden(project.Options))
-            _overridden.Add(Path.GetFileNameWithoutExtension(project.Path));
+        var (name, options) = (Path.GetFileNameWithoutExtension(project.Path), project.Options);
+        if (ProjectSettings.IsModeOverridden(options))
+            _overridden.Add(name);
+        if (ProjectSettings.RequiresCache(options) == true && !OwnCache.Exists(project.Compilation, options, default))
+            _lackingCache.Add(name);
         _projects.Add(project);
     }
 
     /// <param name="projects">The results of the projects that were added.</param>
-    /// <param name="isOnlyForPools">The command is not about caches.</param>
-    public IEnumerable<string> For(List<ProjectResult> projects, bool isOnlyForPools)
+    /// <param name="scope">What the check has covered. Null if the command is not about caches.</param>
+    public IEnumerable<string> For(List<ProjectResult> projects, CheckScope? scope)
     {
         if (!projects.Exists(project => project.Targets.Count > 0))
             yield break;
@@ -31,30 +36,26 @@ internal sealed class SetupNotes(string solutionFolder)
             yield return note;
         if (_overridden.Count > 0)
             yield return $"Checked although MemTraceAnalysisMode is None: {string.Join(", ", _overridden)}.";
-        foreach (var note in isOnlyForPools ? [] : IgnoredInput.TestProjects(_projects))
+        foreach (var note in scope is null ? [] : IgnoredInput.TestProjects(_projects))
             yield return note;
+        if (scope is not null && _lackingCache.Count > 0)
+            yield return $"These projects set MemTraceRequiresCache and have no annotated cache, so the gate fails with MT4004: {string.Join(", ", _lackingCache)}.";
 
         if (!projects.Exists(project => project.IsChecked))
             yield return "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers.";
-        else if (!isOnlyForPools && !_projects.Exists(project => project.HasOwnAnnotations()))
-            yield return $"Only {Checked()} were checked, because no cache is annotated.";
+        else if (scope is { AnnotatedCaches: 0 })
+            yield return WithoutCache(scope);
         else
             yield break;
         foreach (var note in InitAdvice.Candidates(new(_projects)))
             yield return note;
     }
 
-    private string Checked()
+    private static string WithoutCache(CheckScope scope)
     {
-        (string Name, Func<AnalyzerOptions, bool> IsOn)[] checks =
-        [
-            ("pooled buffers", BuildProperties.ChecksPools),
-            ("library caches", BuildProperties.ChecksLibraryCaches),
-            ("collections of buffers", BuildProperties.ChecksBufferCollections),
-        ];
-        return string.Join(
-            " and ",
-            checks.Where(check => _projects.Exists(project => check.IsOn(project.Options))).Select(check => check.Name)
-        );
+        var checks = scope.LibraryCaches > 0 ? ["library caches", .. scope.OtherChecks] : scope.OtherChecks;
+        return checks.Count > 0
+            ? $"Only {string.Join(" and ", checks)} were checked, because no cache is annotated."
+            : "No cache is annotated.";
     }
 }

@@ -11,6 +11,9 @@ internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult
     /// <summary>The warnings that this run has added to the baseline.</summary>
     public IReadOnlyList<Finding> Accepted { get; init; } = [];
 
+    /// <summary>Null if the check is not about caches.</summary>
+    public CheckScope? Scope { get; init; }
+
     /// <summary>A check of nothing must not pass for a clean one.</summary>
     public bool IsComplete =>
         Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);

@@ -66,6 +66,8 @@ internal sealed class FixCommand : Command
         FixReport.Write(result, folder, isDryRun, report);
         if (solution.Sdk.Substitution is { } substitution)
             report.WriteLine(substitution);
+        if (result.Check.Scope is { } scope)
+            report.WriteLine(scope.Summary);
         return result.Check.ExitCodeFor(FailOn.Warning);
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using MemTrace.Tool.Init;
+using MemTrace.Tool.Install;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 
@@ -10,9 +11,19 @@ internal sealed class InitCommand : Command
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
+    private readonly Option<bool> _install = new("--install")
+    {
+        Description = "Also add the package to every C# project, and set up the gate.",
+        Arity = ArgumentArity.Zero,
+    };
+    private readonly Option<string> _source = new("--source")
+    {
+        Description = "With --install, copy the packages from this folder into the repository.",
+        HelpName = "FOLDER",
+    };
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Print the lines, and write no file.",
+        Description = "Print the changes, and write no file.",
         Arity = ArgumentArity.Zero,
     };
     private readonly Option<bool> _exact = new("--exact")
@@ -25,15 +36,18 @@ internal sealed class InitCommand : Command
         : base("init", $"Finds caches and byte counters, and adds their lines to {FileAddition.FileName}.")
     {
         _terminal = terminal;
-        Add(_dryRun);
-        Add(_exact);
+        Array.ForEach<Option>([_install, _source, _dryRun, _exact], Add);
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var isDryRun = parsed.GetValue(_dryRun);
+        var installs = parsed.GetValue(_install);
+        if (!installs && parsed.GetValue(_source) is not null)
+            throw new BadInputException("--source needs --install.");
+        var feed = parsed.GetValue(_source) is { } source ? FeedFolder.From(source) : null;
+
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
         var compiled = await CompiledSolution.OfAsync(
@@ -42,20 +56,66 @@ internal sealed class InitCommand : Command
             _terminal,
             allFrameworks: true
         );
+        if (installs && !compiled.IsComplete)
+            throw new BadInputException(InstallAdvice.FailedLoad(compiled.Notes));
+
         _terminal.ShowProgress("Searching for caches");
         var plan = new InitPlan(compiled.Targets, parsed.GetValue(_exact));
         _terminal.HideProgress();
+        return installs
+            ? await InstallAsync(parsed, solution, compiled, plan, feed)
+            : Annotate(parsed, solution.File.Folder, compiled, plan);
+    }
+
+    private int Annotate(ParseResult parsed, string folder, CompiledSolution compiled, InitPlan plan)
+    {
+        var isDryRun = parsed.GetValue(_dryRun);
         if (!isDryRun)
             plan.Write();
-
-        string[] report =
-        [
-            .. InitAdvice.Changes(plan, solution.File.Folder, isDryRun),
+        Print([
+            .. InitAdvice.Changes(plan, folder, isDryRun),
+            .. InitAdvice.AboutLibraries(plan.LibraryCaches),
             .. compiled.Notes,
             .. InitAdvice.NextCommands(plan, _load.Repeat(parsed), isDryRun),
-        ];
+        ]);
+        return compiled.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
+    }
+
+    private async Task<int> InstallAsync(
+        ParseResult parsed,
+        LoadedSolution solution,
+        CompiledSolution compiled,
+        InitPlan plan,
+        FeedFolder? feed
+    )
+    {
+        var (isDryRun, folder) = (parsed.GetValue(_dryRun), solution.File.Folder);
+        var install = new InstallPlan(InstallLayout.Of(folder, solution.ProjectFiles), compiled.Targets, plan, feed);
+        if (!isDryRun && await install.ApplyAsync(solution.RestoreAgainAsync) is [_, ..] problems)
+        {
+            // The failed restore has left its errors in 'obj', where an editor would show them.
+            await solution.RestoreAgainAsync();
+            throw new BadInputException(InstallAdvice.FailedRestore(problems, folder, hasSource: feed is not null));
+        }
+
+        _terminal.HideProgress();
+        var next =
+            !install.HasCache ? InstallAdvice.WithoutCache(plan)
+            : isDryRun ? []
+            : InstallAdvice.NextCommands(_load.Repeat(parsed));
+        Print([
+            .. InitAdvice.Changes(plan, folder, isDryRun),
+            .. InitAdvice.AboutLibraries(install.TurnsOnLibraryCaches ? [] : plan.LibraryCaches),
+            .. compiled.Notes,
+            .. InstallAdvice.Changes(install, folder, isDryRun),
+            .. next,
+        ]);
+        return install.HasCache ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    private void Print(IEnumerable<string> report)
+    {
         foreach (var line in report)
             _terminal.Output.WriteLine(Words.Printable(line));
-        return compiled.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
     }
 }

@@ -48,7 +48,7 @@ internal static class InitAdvice
                 .Prepend($"{Path.GetRelativePath(folder, file.Path)}:")
                 .Append("")
         );
-        return [.. files, Summary(plan, isDryRun), .. AboutLibraries(plan.LibraryCaches)];
+        return [.. files, Summary(plan, isDryRun)];
     }
 
     /// <param name="plan">The result of the search.</param>
@@ -56,26 +56,20 @@ internal static class InitAdvice
     /// <param name="isDryRun">The lines are still to be written.</param>
     public static IEnumerable<string> NextCommands(InitPlan plan, IEnumerable<string> load, bool isDryRun)
     {
-        var code = string.Concat(load.Select(word => $" {Quoted(word)}"));
+        var code = Arguments(load);
         var arguments = plan.LibraryCaches.Count > 0 ? $"{code} --library-caches" : code;
         var hasCacheToCheck = plan.HasActiveLines || plan.LibraryCaches.Count > 0;
         List<(string Command, string Purpose)> steps = hasCacheToCheck
             ?
             [
                 ($"map{arguments}", "See where the cached bytes end up."),
-                ($"fix{arguments}", "Count them. First add the package MemTrace to each project."),
+                ($"fix{arguments}", "Count them. First add the package MemTrace with 'memtrace init --install'."),
                 ($"check{arguments} --write-baseline", "Accept the other warnings for now."),
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
         if (isDryRun && plan.Additions.Count > 0)
             steps.Insert(0, ($"init{code}{(plan.IsExact ? " --exact" : "")}", "Write these lines."));
-        var width = steps.Max(step => step.Command.Length);
-        List<string> lines =
-        [
-            "",
-            "Next:",
-            .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}"),
-        ];
+        var lines = Steps(steps);
         if (hasCacheToCheck)
         {
             var libraries = plan.LibraryCaches.Count > 0 ? " -p:MemTraceLibraryCaches=true" : "";
@@ -87,6 +81,16 @@ internal static class InitAdvice
         }
 
         return lines;
+    }
+
+    /// <summary>The words as a shell takes them, each after a space.</summary>
+    public static string Arguments(IEnumerable<string> words) =>
+        string.Concat(words.Select(word => $" {Quoted(word)}"));
+
+    public static List<string> Steps(IReadOnlyList<(string Command, string Purpose)> steps)
+    {
+        var width = steps.Max(step => step.Command.Length);
+        return ["", "Next:", .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}")];
     }
 
     private static string Summary(InitPlan plan, bool isDryRun)

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Tool.Discovery;
 using MemTrace.Tool.Projects;
@@ -23,6 +24,13 @@ internal sealed class InitPlan
                 .Where(addition => addition.Lines.Count > 0)
                 .OrderBy(addition => addition.Path, StringComparer.Ordinal),
         ];
+        Lenders =
+        [
+            .. found
+                .Where(proposal => proposal.Kind == MemoryAttributeKind.Lends)
+                .Select(proposal => MemberWords.Of(proposal.Member))
+                .Distinct(),
+        ];
         var isAnnotated = targets.Any(project => project.HasOwnAnnotations());
         HasEarlierLines = isAnnotated || found.Exists(decided.Contains);
         HasActiveLines = isAnnotated || Proposals.Any(proposal => proposal.IsSure);
@@ -44,6 +52,9 @@ internal sealed class InitPlan
     public List<FileAddition> Additions { get; }
 
     public IEnumerable<Proposal> Proposals => Additions.SelectMany(file => file.Lines).Select(line => line.Proposal);
+
+    /// <summary>The members that seem to return cached bytes, also those that have a line already.</summary>
+    public IReadOnlyList<string> Lenders { get; }
 
     public bool IsExact { get; }
 

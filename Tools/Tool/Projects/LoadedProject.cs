@@ -21,10 +21,6 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
     /// <summary>The analysis of the project alone, which all parts of a command share.</summary>
     public SharedAnalysis Analysis => SharedAnalysis.OfSnapshot(Compilation, Options);
 
-    /// <summary>Whether it sees an attribute or an annotation line. The settings for pools and library caches do not count.</summary>
-    public bool HasOwnAnnotations() =>
-        SharedAnalysis.Of(Compilation, new(Options.AdditionalFiles)).Contracts(default) is not null;
-
     /// <summary>What the rules about paths find in one of its files.</summary>
     public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
         Analysis.Findings(

@@ -29,6 +29,10 @@ internal sealed class LoadedSolution : IDisposable
     /// <summary>Each framework of those projects, and of the projects that they reference.</summary>
     public IEnumerable<Project> AllTargets => _workspace.CurrentSolution.Projects;
 
+    /// <summary>The projects that the file lists, whether or not they are selected, and those that the selected ones reference.</summary>
+    public IEnumerable<string> ProjectFiles =>
+        File.Projects.Union(AllTargets.Select(target => target.FilePath!).Where(path => path != RootProject));
+
     private string RootProject => Path.Combine(Sdk.ScratchFolder, "MemTrace.Root.csproj");
 
     /// <param name="path">A solution, a filter, a project, or a folder that has one.</param>
@@ -55,6 +59,21 @@ internal sealed class LoadedSolution : IDisposable
         {
             options.OnEnd();
         }
+    }
+
+    /// <summary>Restores the selected projects after their packages have changed, unless the options forbid a restore.</summary>
+    /// <returns>The problems of this restore. Empty on success.</returns>
+    public async Task<List<ProjectProblem>> RestoreAgainAsync()
+    {
+        List<SolutionProject> projects =
+        [
+            .. Projects
+                .Where(project => project.SkipReason is null)
+                .Select(project => new SolutionProject(project.Path)),
+        ];
+        if (_options.Restores)
+            await RestoreAsync(projects, Sdk.RestoreUnlockedAsync);
+        return [.. projects.SelectMany(project => project.Problems)];
     }
 
     public void Dispose()
@@ -113,10 +132,10 @@ internal sealed class LoadedSolution : IDisposable
         if (present.Count == 0)
             return;
         if (_options.Restores)
-            await RestoreAsync([
-                .. present,
-                .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic),
-            ]);
+            await RestoreAsync(
+                [.. present, .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic)],
+                Sdk.RestoreAsync
+            );
 
         await OpenProjectsAsync(present);
         if (Generators.Unbuilt(_workspace.CurrentSolution) is [_, ..] generators)
@@ -171,13 +190,13 @@ internal sealed class LoadedSolution : IDisposable
     }
 
     /// <summary>One restore is faster. But one project can stop it for all, and the others then need their own.</summary>
-    private async Task RestoreAsync(List<SolutionProject> projects)
+    private async Task RestoreAsync(List<SolutionProject> projects, Func<string, Task<ProjectProblem?>> restore)
     {
         RestoreErrors? errors = null;
         if (projects.Count > 1 && _options.Projects.Count == 0)
         {
             _options.OnStep($"Restoring {Path.GetFileName(File.Path)}");
-            if (await Sdk.RestoreAsync(File.Path) is not { } failure)
+            if (await restore(File.Path) is not { } failure)
                 return;
             errors = new(failure.Output);
         }
@@ -189,7 +208,7 @@ internal sealed class LoadedSolution : IDisposable
             if (problem is null && !areOthersRestored)
             {
                 _options.OnStep($"Restoring {Path.GetFileName(project.Path)}");
-                problem = await Sdk.RestoreAsync(project.Path);
+                problem = await restore(project.Path);
             }
 
             if (problem is not null)

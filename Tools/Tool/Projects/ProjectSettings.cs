@@ -34,6 +34,17 @@ internal static class ProjectSettings
     public static bool TurnsAnalyzersOff(AnalyzerOptions options) =>
         ValueOf("_MemTraceAnalyzersAreOff", options) is "true";
 
+    /// <summary>Whether its own builds have a <c>WarningLevel</c> of 0.</summary>
+    public static bool HidesWarnings(AnalyzerOptions options) => ValueOf("_MemTraceHidesWarnings", options) is "true";
+
+    /// <summary>Whether MSBuild imports the nearest <c>Directory.Build.targets</c> into it, as it does by default.</summary>
+    public static bool ReadsDirectoryTargets(AnalyzerOptions options) =>
+        ValueOf("_MemTraceSkipsDirectoryTargets", options) is not "true";
+
+    /// <summary>Null if the project does not say.</summary>
+    public static bool? RequiresCache(AnalyzerOptions options) =>
+        bool.TryParse(ValueOf("MemTraceRequiresCache", options), out var requires) ? requires : null;
+
     private static string ReplacementOfNone(AnalyzerOptions options) => ValueOf("_MemTraceReplacementOfNone", options);
 
     private static string ValueOf(string property, AnalyzerOptions options) =>

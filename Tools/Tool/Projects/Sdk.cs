@@ -83,6 +83,10 @@ internal sealed partial class Sdk : IDisposable
     /// <summary>Null on success. The locked mode keeps NuGet from rewriting a <c>packages.lock.json</c>.</summary>
     internal Task<ProjectProblem?> RestoreAsync(string path) => RunQuietlyAsync("restore", path, "--locked-mode");
 
+    /// <summary>Null on success. It writes new packages to a <c>packages.lock.json</c>, also if the project asks for the locked mode.</summary>
+    internal Task<ProjectProblem?> RestoreUnlockedAsync(string path) =>
+        RunQuietlyAsync("restore", path, "-p:RestoreLockedMode=false");
+
     /// <summary>Null on success.</summary>
     internal Task<ProjectProblem?> BuildAsync(string path) => RunQuietlyAsync("build", path, "--no-restore");
 

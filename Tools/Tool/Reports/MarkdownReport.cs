@@ -47,6 +47,9 @@ internal static partial class MarkdownReport
                 WriteCode("text", [.. Words.DetailsOf(problem, result.Folder).Select(Words.Printable)], output);
             }
         }
+
+        if (result.Scope is { } scope)
+            output.WriteLine($"\n{scope.Summary}");
     }
 
     private static void WriteFinding(Finding finding, string folder, TextWriter output)

@@ -31,6 +31,8 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
             output.WriteLine("Add --undecided to list the undecided places.");
         PrintNotes(result);
         PrintCaches(CacheWarnings.In(result));
+        if (result.Scope is { } scope)
+            output.WriteLine($"{output.NewLine}{Paint(Bold, scope.Summary)}");
     }
 
     public void PrintProblems(SolutionResult result)

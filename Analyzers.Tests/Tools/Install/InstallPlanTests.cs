@@ -1,0 +1,158 @@
+using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Install;
+using MemTrace.Tool.Projects;
+using static MemTrace.Analyzers.Tests.Tools.CacheSources;
+
+namespace MemTrace.Analyzers.Tests.Tools.Install;
+
+/// <summary>The files that an installation writes, without MSBuild. The repository is the folder <c>Shop</c>.</summary>
+public sealed class InstallPlanTests : IDisposable
+{
+    private const string Mapping = """
+        <configuration>
+          <packageSourceMapping><packageSource key="company"><package pattern="*" /></packageSource></packageSourceMapping>
+        </configuration>
+        """;
+
+    private readonly UserFolder _folder = new();
+
+    public InstallPlanTests()
+    {
+        _folder.Write("Shop/.git/HEAD", "");
+        _folder.Write("Shop/Core/Core.csproj", "<Project />");
+        _folder.Write("Shop/App/App.csproj", "<Project />");
+        _folder.Write($"packed/{ToolPackages.FileNameOf(ToolPackages.Runtime)}", "runtime");
+        _folder.Write($"packed/{ToolPackages.FileNameOf(ToolPackages.Analyzers)}", "analyzers");
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task OnlyTheProjectWithALender_RequiresACache_AndASecondRunChangesNothing()
+    {
+        Assert.True(Plan().HasCache);
+        await InstallAsync();
+
+        Assert.Contains("<MemTraceRequiresCache>true<", Read("Shop/Core/Core.csproj"));
+        Assert.Equal("<Project />", Read("Shop/App/App.csproj"));
+        Assert.DoesNotContain("packageSourceMapping", Read("Shop/nuget.config"));
+        Assert.Empty(Plan().Changes);
+    }
+
+    [Fact]
+    public void WithoutALender_NoProjectRequiresACache()
+    {
+        var plan = Plan(source: "");
+
+        Assert.False(plan.HasCache);
+        Assert.DoesNotContain(plan.Changes, change => InputFile.IsProject(change.Path));
+    }
+
+    [Fact]
+    public async Task AnotherVersion_IsReplaced_AndTheUsersEditsStay()
+    {
+        const string File = $"Shop/{BuildFiles.PackagesFile}";
+        await InstallAsync();
+        var edited = Read(File).Replace(">false<", ">true<");
+        _folder.Write(File, edited.Replace(ToolPackages.Version, "0.1.0"));
+
+        await InstallAsync();
+
+        Assert.Equal(edited, Read(File));
+    }
+
+    [Fact]
+    public async Task FailedRestore_LeavesEveryFileAsItWas()
+    {
+        _folder.Write("Shop/App/packages.lock.json", "old");
+        var before = Entries();
+
+        var problems = await Plan()
+            .ApplyAsync(() =>
+            {
+                Assert.NotEqual(before, Entries());
+                _folder.Write("Shop/App/packages.lock.json", "new");
+                return Task.FromResult<List<ProjectProblem>>([new("'dotnet restore' fails", [])]);
+            });
+
+        Assert.Single(problems);
+        Assert.Equal(before, Entries());
+    }
+
+    [Fact]
+    public async Task FileThatCannotBeWritten_LeavesEveryFileAsItWas()
+    {
+        Directory.CreateDirectory(PathOf("Shop/nuget.config"));
+        var before = Entries();
+
+        Assert.Contains("It is a folder", (await Assert.ThrowsAsync<BadInputException>(InstallAsync)).Message);
+        Assert.Equal(before, Entries());
+    }
+
+    [Theory]
+    [InlineData("nuget.config", true)]
+    [InlineData("Shop/nuget.config", false)]
+    public async Task MappingOutsideTheRepository_IsCopiedBesideOurs(string mapped, bool isCopied)
+    {
+        _folder.Write(mapped, Mapping);
+        _folder.Write("Shop/App/NuGet.Config", "<configuration />");
+
+        await InstallAsync();
+
+        var config = Read("Shop/App/NuGet.Config");
+        Assert.Matches(@"(?s)value=""\.\./memtrace-feed"".*pattern=""MemTrace\.\*""", config);
+        Assert.Equal(isCopied, config.Contains("company", StringComparison.Ordinal));
+        Assert.Empty(Plan().Changes);
+    }
+
+    [Theory]
+    [InlineData("Shop/nuget.config", "<configuration", "nuget.config")]
+    [InlineData("Shop/Directory.Build.targets", "<Project", "Cannot read")]
+    [InlineData("Shop/MemTrace.Packages.targets", "<Project />", "does not set MemTracePackageVersion")]
+    [InlineData("Other/Other.csproj", "<Project />", "Other.csproj' is outside")]
+    [InlineData("Shop/Runtime/MemTrace.csproj", "<Project />", "would add it twice")]
+    [InlineData(
+        "Shop/nuget.config",
+        "<configuration><packageSources><add key='memtrace-feed' value='other' /></packageSources></configuration>",
+        "another source with the name"
+    )]
+    public void FileThatPreventsIt_IsNamed(string file, string content, string message)
+    {
+        _folder.Write(file, content);
+
+        Assert.Contains(message, Assert.Throws<BadInputException>(() => Plan()).Message);
+    }
+
+    private InstallPlan Plan(string source = PageCache)
+    {
+        var core = Load(source, "Core") with { Path = PathOf("Shop/Core/Core.csproj") };
+        var lines = FileAddition.ReadExisting(core);
+        core = core with
+        {
+            Options = AddedSettings.AddFile(core.Options, PathOf($"Shop/Core/{FileAddition.FileName}"), lines),
+        };
+        LoadedProject[] targets = [core, Load("", "App", core) with { Path = PathOf("Shop/App/App.csproj") }];
+        var projects = Directory.GetFiles(_folder.Path, "*.csproj", SearchOption.AllDirectories);
+        return new(
+            InstallLayout.Of(PathOf("Shop"), projects),
+            targets,
+            new(targets),
+            FeedFolder.From(PathOf("packed"))
+        );
+    }
+
+    private Task InstallAsync() => Plan().ApplyAsync(() => Task.FromResult<List<ProjectProblem>>([]));
+
+    private List<string> Entries() =>
+        [
+            .. Directory
+                .GetFileSystemEntries(_folder.Path, "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(path => File.Exists(path) ? $"{path}: {File.ReadAllText(path)}" : path),
+        ];
+
+    private string PathOf(string path) => Path.GetFullPath(path, _folder.Path);
+
+    private string Read(string path) => File.ReadAllText(PathOf(path));
+}

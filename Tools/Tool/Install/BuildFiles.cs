@@ -1,0 +1,87 @@
+using System.Xml.Linq;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Install;
+
+/// <summary>The edits to MSBuild files. One file in the root has the packages and the settings, and each project imports it.</summary>
+internal sealed class BuildFiles(InstallLayout layout)
+{
+    public const string PackagesFile = "MemTrace.Packages.targets";
+
+    private const string DirectoryTargets = "Directory.Build.targets";
+
+    private readonly SortedDictionary<string, XmlFile> _files = new(StringComparer.Ordinal);
+
+    public IEnumerable<FileChange> Changes => _files.Values.Select(file => file.Change);
+
+    /// <summary>Writes the file with the packages. One that exists only gets the tool's version.</summary>
+    /// <returns>Whether it is new.</returns>
+    public bool AddPackages(bool checksLibraryCaches)
+    {
+        var path = Path.Combine(layout.Root, PackagesFile);
+        var (file, isNew) = (Open(path, Template()), !File.Exists(path));
+        Set("MemTracePackageVersion", ToolPackages.Version);
+        if (isNew)
+            Set("MemTraceLibraryCaches", checksLibraryCaches ? "true" : "false");
+        return isNew;
+
+        void Set(string property, string value) =>
+            file.SetValue(
+                file.Elements(property).FirstOrDefault(element => !element.IsEmpty)
+                    ?? throw new BadInputException(
+                        $"'{path}' does not set {property}. Delete the file, and run the command again."
+                    ),
+                value
+            );
+    }
+
+    /// <summary>MSBuild reads only the nearest <c>Directory.Build.targets</c>, so that one gets the import.</summary>
+    /// <param name="project">The project file.</param>
+    /// <param name="readsDirectoryTargets">If not, the project file itself gets the import.</param>
+    public void AddImport(string project, bool readsDirectoryTargets)
+    {
+        var path = readsDirectoryTargets ? layout.NearestFile(project, DirectoryTargets) : project;
+        var file = Open(path, NewDirectoryTargets());
+        var importedPaths = file.Elements("Import").Select(import => (string?)import.Attribute("Project") ?? "");
+        if (importedPaths.Any(imported => imported.EndsWith(PackagesFile, StringComparison.Ordinal)))
+            return;
+
+        // A nested file may also import the one above it, and MSBuild warns of a second import.
+        file.Append(
+            new(
+                "Import",
+                new XAttribute("Project", layout.RelativeTo(path, PackagesFile)),
+                new XAttribute("Condition", "'$(_MemTracePackagesImported)' != 'true'")
+            )
+        );
+    }
+
+    /// <summary>The property is in the project file, so that it survives a move or a new name of the project.</summary>
+    public void RequireCache(string project)
+    {
+        const string Property = "MemTraceRequiresCache";
+        var file = Open(project, "");
+        if (!file.Elements(Property).Any())
+            file.Append(new("PropertyGroup", new XElement(Property, "true")));
+    }
+
+    private static string Template()
+    {
+        using var reader = new StreamReader(typeof(BuildFiles).Assembly.GetManifestResourceStream(PackagesFile)!);
+        return reader.ReadToEnd();
+    }
+
+    /// <summary>The new file would hide one above the root. That one may serve other solutions too, so it is imported and not edited.</summary>
+    private string NewDirectoryTargets()
+    {
+        const string Above = $"$([MSBuild]::GetPathOfFileAbove('{DirectoryTargets}', '$(MSBuildThisFileDirectory)..'))";
+        var hidesAnother = InstallLayout
+            .FoldersFrom(Path.GetDirectoryName(layout.Root))
+            .Any(folder => File.Exists(Path.Combine(folder, DirectoryTargets)));
+        var import = hidesAnother ? $"  <Import Project=\"{Above}\"\n          Condition=\"Exists({Above})\" />\n" : "";
+        return $"<Project>\n{import}</Project>\n";
+    }
+
+    private XmlFile Open(string path, string initialText) =>
+        _files.TryGetValue(path, out var file) ? file : _files[path] = XmlFile.Open(path, initialText);
+}

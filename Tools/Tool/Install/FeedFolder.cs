@@ -1,0 +1,69 @@
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Install;
+
+/// <summary>The copy of the packages in the repository, from which a fresh clone restores.</summary>
+internal sealed class FeedFolder
+{
+    public const string Name = "memtrace-feed";
+
+    private readonly List<(string Name, byte[] Content)> _packages = [];
+
+    private FeedFolder() { }
+
+    /// <param name="source">The folder that has the packages.</param>
+    /// <exception cref="BadInputException">It lacks a package that every build needs.</exception>
+    public static FeedFolder From(string source)
+    {
+        if (!Directory.Exists(source))
+            throw new BadInputException($"--source needs a folder of packages, and '{source}' is not a folder.");
+
+        var feed = new FeedFolder();
+        foreach (var package in (string[])[ToolPackages.Runtime, ToolPackages.Analyzers, ToolPackages.Hosting])
+        {
+            var name = ToolPackages.FileNameOf(package);
+            if (Find(name, source) is { } file)
+                feed._packages.Add((name, InputFile.ReadBytes(file)));
+            else if (package != ToolPackages.Hosting)
+                throw new BadInputException(
+                    $"'{source}' has no {name}. Name the folder from which you installed this version of the tool."
+                );
+        }
+
+        return feed;
+    }
+
+    /// <param name="root">The folder that gets the feed.</param>
+    public List<FileChange> ChangesIn(string root)
+    {
+        var feed = Path.Combine(root, Name);
+        var changes = _packages.Select(package => new FileChange(
+            Path.Combine(feed, package.Name),
+            package.Content,
+            Encoding: null
+        ));
+
+        // The standard .gitignore drops packages, and a rule for line endings would damage them. The nearest rule wins.
+        FileChange[] gitRules =
+        [
+            FileChange.OfText(Path.Combine(feed, ".gitattributes"), "*.nupkg binary\n"),
+            FileChange.OfText(Path.Combine(feed, ".gitignore"), "!*.nupkg\n"),
+        ];
+        return [.. changes, .. gitRules.Where(rule => rule.Original is null)];
+    }
+
+    /// <summary>A folder feed is flat, or has lower-case files in <c>id/version</c>.</summary>
+    private static string? Find(string name, string source) =>
+        Directory
+            .EnumerateFiles(
+                source,
+                name,
+                new EnumerationOptions
+                {
+                    MatchCasing = MatchCasing.CaseInsensitive,
+                    RecurseSubdirectories = true,
+                    MaxRecursionDepth = 2,
+                }
+            )
+            .FirstOrDefault();
+}

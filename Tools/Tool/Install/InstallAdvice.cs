@@ -1,0 +1,85 @@
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Install;
+
+/// <summary>Tells the user what an installation has changed, and what to do next.</summary>
+internal static class InstallAdvice
+{
+    private const string Gate = "dotnet build -p:MemTraceAnalysisMode=Enforce";
+
+    public static IEnumerable<string> Changes(InstallPlan plan, string folder, bool isDryRun)
+    {
+        var packages = $"MemTrace {ToolPackages.Version}";
+        if (plan.Changes.Count == 0)
+            return ["", $"{packages} is installed already."];
+
+        var files = plan.Changes.Select(change =>
+            $"  {change.PathFrom(folder)}{(change.Original is null ? " (new)" : "")}"
+        );
+        var diffs = isDryRun ? string.Concat(plan.Changes.Select(change => change.DiffFrom(folder))) : "";
+        string[] libraries = plan.TurnsOnLibraryCaches
+            ? [$"{BuildFiles.PackagesFile} turns on MemTraceLibraryCaches, because the code uses such a cache."]
+            : [];
+        return
+        [
+            "",
+            .. diffs.ReplaceLineEndings("\n").Split('\n', StringSplitOptions.RemoveEmptyEntries),
+            $"{(isDryRun ? "Would install" : "Installed")} {packages} with these files:",
+            .. files,
+            .. libraries,
+        ];
+    }
+
+    /// <param name="load">The arguments that have selected the code.</param>
+    public static IEnumerable<string> NextCommands(IEnumerable<string> load)
+    {
+        var code = InitAdvice.Arguments(load);
+        return
+        [
+            .. InitAdvice.Steps([
+                ($"map{code}", "See where the cached bytes end up."),
+                ($"fix{code}", "Count them."),
+                ($"check{code} --write-baseline", "Accept the other warnings for now."),
+            ]),
+            "",
+            "Then commit all new and changed files. This build of your solution fails on each new warning:",
+            $"  {Gate}",
+        ];
+    }
+
+    public static IEnumerable<string> WithoutCache(InitPlan plan) =>
+        [
+            "",
+            "No cache is annotated, so the gate would check nothing.",
+            plan.Lenders.Count > 0
+                ? $"These look like caches: {string.Join(", ", plan.Lenders)}. Enable their lines in {FileAddition.FileName}."
+                : "'memtrace map' lists the collections of buffers. Look for your cache there, and add its line.",
+            "Then run 'memtrace init --install' again.",
+        ];
+
+    public static string FailedRestore(IEnumerable<ProjectProblem> problems, string folder, bool hasSource)
+    {
+        var errors = problems.SelectMany(problem => Words.DetailsOf(problem, folder)).Distinct();
+        string[] hint = hasSource ? [] : ["If no package source of the solution has MemTrace, add --source FOLDER."];
+        return string.Join(
+            '\n',
+            [
+                $"Nothing was changed, because 'dotnet restore' fails with MemTrace {ToolPackages.Version}:",
+                .. errors.Select(error => $"  {Words.Printable(error)}"),
+                .. hint,
+            ]
+        );
+    }
+
+    /// <param name="notes">The problems of the solution.</param>
+    public static string FailedLoad(IEnumerable<string> notes) =>
+        string.Join(
+            '\n',
+            [
+                .. notes.Select(Words.Printable),
+                "Nothing was changed, because a project has errors. Correct them, or select the other projects with --project.",
+            ]
+        );
+}

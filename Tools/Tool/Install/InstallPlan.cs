@@ -1,0 +1,96 @@
+using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Tool.Init;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Install;
+
+/// <summary>What <c>memtrace init --install</c> changes, beside the annotation files. Making the plan writes nothing.</summary>
+internal sealed class InstallPlan
+{
+    private readonly InstallLayout _layout;
+    private readonly InitPlan _lines;
+
+    /// <param name="layout">All projects get the package.</param>
+    /// <param name="targets">Those that have loaded, with each of their frameworks.</param>
+    /// <param name="lines">The new annotation lines.</param>
+    /// <param name="feed">The packages to copy. Null if the solution's own sources have them.</param>
+    /// <exception cref="BadInputException">A file cannot be read or edited.</exception>
+    public InstallPlan(InstallLayout layout, IReadOnlyList<LoadedProject> targets, InitPlan lines, FeedFolder? feed)
+    {
+        (_layout, _lines) = (layout, lines);
+        if (layout.Projects.FirstOrDefault(IsOfClone) is { } clone)
+            throw new BadInputException(
+                $"The solution gets MemTrace from '{clone}', and the package would add it twice. Run 'memtrace init' without --install."
+            );
+
+        var build = new BuildFiles(layout);
+        var usesLibraryCaches = lines.LibraryCaches.Count > 0;
+        TurnsOnLibraryCaches = build.AddPackages(usesLibraryCaches) && usesLibraryCaches;
+        var frameworks = targets.Select(lines.ApplyTo).ToLookup(target => target.Path);
+        foreach (var project in layout.Projects.Where(InputFile.IsProject))
+            build.AddImport(
+                project,
+                frameworks[project].All(one => ProjectSettings.ReadsDirectoryTargets(one.Options))
+            );
+        foreach (var project in frameworks.Where(project => project.All(NeedsRequirement)))
+            build.RequireCache(project.Key);
+
+        HasCache =
+            TurnsOnLibraryCaches
+            || frameworks.SelectMany(project => project).Any(target => !IsTest(target) && SeesCache(target));
+        List<FileChange> sources = feed is null
+            ? []
+            : [.. feed.ChangesIn(layout.Root), .. new NuGetConfigs(layout).Changes()];
+        Changes = [.. build.Changes.Concat(sources).Where(change => change.HasEffect)];
+    }
+
+    public List<FileChange> Changes { get; }
+
+    public bool TurnsOnLibraryCaches { get; }
+
+    /// <summary>Whether the gate has a cache to check afterwards.</summary>
+    public bool HasCache { get; }
+
+    /// <summary>Writes the changes and the annotation lines. If that or the restore fails, all files are as before.</summary>
+    /// <param name="restore">Restores the changed projects, and gives their problems.</param>
+    /// <returns>The problems of the restore. Empty on success.</returns>
+    /// <exception cref="BadInputException">A file cannot be written.</exception>
+    public async Task<List<ProjectProblem>> ApplyAsync(Func<Task<List<ProjectProblem>>> restore)
+    {
+        var lockFiles = _layout.Projects.SelectMany(project =>
+            Directory.GetFiles(Path.GetDirectoryName(project)!, "packages*.lock.json")
+        );
+        using var backup = new FileBackup([
+            .. Changes.Select(change => change.Path),
+            .. _lines.Additions.Select(addition => addition.Path),
+            .. lockFiles,
+        ]);
+        Cleanup.DelaySignals(() =>
+        {
+            Changes.ForEach(change => OutputFile.Prepare(change.Path));
+            _lines.Write();
+            Changes.ForEach(change => OutputFile.Save(change.Path, change.Content));
+        });
+
+        var problems = Changes.Count > 0 ? await restore() : [];
+        if (problems.Count == 0)
+            backup.Keep();
+        return problems;
+    }
+
+    private static bool IsOfClone(string project) =>
+        Path.GetFileNameWithoutExtension(project) is ToolPackages.Runtime or ToolPackages.Analyzers;
+
+    private static bool IsTest(LoadedProject target) =>
+        UnlinkedProject.Analyzed(target.Compilation, target.Options).IsTest;
+
+    private static bool SeesCache(LoadedProject target) =>
+        target.AnnotatedCaches().Any() || target.CheckedLibraryCaches().Any();
+
+    /// <summary>A value that the user has set stays, also <c>false</c>.</summary>
+    private static bool NeedsRequirement(LoadedProject target) =>
+        ProjectSettings.RequiresCache(target.Options) is null
+        && !IsTest(target)
+        && OwnCache.Exists(target.Compilation, target.Options, default);
+}

@@ -1,0 +1,96 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Rules;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Tool.Projects;
+
+/// <summary>The annotations and caches that a project really has.</summary>
+/// <remarks>
+/// A reference alone says nothing: each project with the runtime sees <see cref="EntryCache"/> and its attributes, and each web project
+/// sees <c>IMemoryCache</c>. So such a cache counts only if the source names it. Caches are given by the full names of their types.
+/// </remarks>
+internal static class ProjectCaches
+{
+    private static readonly Type[] s_entryCacheTypes = [typeof(EntryCache), typeof(CachedEntries)];
+
+    /// <summary>Whether it sees an attribute or a line that is not the runtime's, or uses <see cref="EntryCache"/>.</summary>
+    public static bool HasOwnAnnotations(this LoadedProject project) =>
+        ContractsWithoutPools(project) is { } contracts
+        && (!contracts.Sites.IsEmpty || MembersOfUser(contracts).Any() || UsesEntryCache(project.Compilation));
+
+    /// <summary>The caches that it sees annotations for, in itself and in its references.</summary>
+    public static IEnumerable<string> AnnotatedCaches(this LoadedProject project)
+    {
+        if (ContractsWithoutPools(project) is not { } contracts)
+            return [];
+
+        // An implementation is the same cache as its annotated interface.
+        var caches = MembersOfUser(contracts)
+            .Where(member => ReturnsCachedBytes(member) && !BaseMembers.Of(member).Any(ReturnsCachedBytes))
+            .Select(member => CacheOf(member).OriginalDefinition.ToDisplayString());
+        return UsesEntryCache(project.Compilation) ? caches.Append(typeof(EntryCache).FullName!) : caches;
+
+        // A copy or an entry can lend too, and is no cache.
+        bool ReturnsCachedBytes(ISymbol member) =>
+            contracts.For(member is INamedTypeSymbol type ? type.DelegateInvokeMethod : member) is var contract
+            && (OwnCache.Tracks(contract) || (OwnCache.Lends(contract) && contracts.IsOfCache(member)));
+    }
+
+    /// <summary>The library caches that it uses. Empty without <c>MemTraceLibraryCaches</c>.</summary>
+    public static IEnumerable<string> CheckedLibraryCaches(this LoadedProject project) =>
+        BuildProperties.ChecksLibraryCaches(project.Options)
+            ? LibraryCachesIn(project.Compilation, project.Compilation.SyntaxTrees)
+                .Select(cache => cache.ToDisplayString())
+            : [];
+
+    /// <summary>The types of cache libraries that these files name, once for each mention.</summary>
+    public static IEnumerable<INamedTypeSymbol> LibraryCachesIn(Compilation project, IEnumerable<SyntaxTree> files) =>
+        Mentions(LibraryCaches.SourcesIn(project).Select(source => source.ContainingType), project, files);
+
+    private static bool UsesEntryCache(Compilation project)
+    {
+        var types = s_entryCacheTypes.Select(type => project.GetTypeByMetadataName(type.FullName!));
+        return Mentions(types.OfType<INamedTypeSymbol>(), project, project.SyntaxTrees).Any();
+    }
+
+    private static IEnumerable<INamedTypeSymbol> Mentions(
+        IEnumerable<INamedTypeSymbol> types,
+        Compilation project,
+        IEnumerable<SyntaxTree> files
+    )
+    {
+        var byName = types.Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default).ToLookup(type => type.Name);
+        return from file in byName.Count > 0 ? files : []
+            let model = project.GetSemanticModel(file)
+            from name in file.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>()
+            from type in byName[name.Identifier.ValueText]
+            where SymbolEqualityComparer.Default.Equals(type, model.GetSymbolInfo(name).Symbol?.OriginalDefinition)
+            select type;
+    }
+
+    private static MemoryContracts? ContractsWithoutPools(LoadedProject project)
+    {
+        var analysis = BuildProperties.ChecksPools(project.Options)
+            ? SharedAnalysis.Of(project.Compilation, new(project.Options.AdditionalFiles))
+            : project.Analysis;
+        return analysis.Contracts(default);
+    }
+
+    private static IEnumerable<ISymbol> MembersOfUser(MemoryContracts contracts) =>
+        contracts.Members.Where(member =>
+            !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name) || contracts.IsAnnotated(member)
+        );
+
+    private static ITypeSymbol CacheOf(ISymbol member) =>
+        member switch
+        {
+            IMethodSymbol { IsExtensionMethod: true } extension => extension.Parameters[0].Type,
+            INamedTypeSymbol delegateType => delegateType,
+            _ => member.ContainingType,
+        };
+}
