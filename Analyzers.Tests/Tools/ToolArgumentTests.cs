@@ -42,7 +42,7 @@ public sealed class ToolArgumentTests : IDisposable
     [InlineData("init ~ --source ~", "--source needs --install")]
     [InlineData("init ~ --install --source ~/All.slnx", "is not a folder")]
     [InlineData("init ~ --install --source ~", "has no MemTrace.")]
-    [InlineData("init ~ --install", "Nothing was changed, because a project has errors")]
+    [InlineData("init ~ --install", "Nothing was changed, because a project does not restore or load")]
     [InlineData("check ~ --fail-on all", "'never'")]
     [InlineData("check ~ --property Release", "needs NAME=VALUE")]
     [InlineData("check ~ -p:Release", "needs NAME=VALUE")]

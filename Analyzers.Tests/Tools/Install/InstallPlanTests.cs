@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Install;
 using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis.Text;
 using static MemTrace.Analyzers.Tests.Tools.CacheSources;
 
 namespace MemTrace.Analyzers.Tests.Tools.Install;
@@ -47,6 +48,19 @@ public sealed class InstallPlanTests : IDisposable
 
         Assert.False(plan.HasCache);
         Assert.DoesNotContain(plan.Changes, change => InputFile.IsProject(change.Path));
+    }
+
+    [Fact]
+    public void EntryCache_IsACache_BeforeThePackageIsThere()
+    {
+        var app = Load("") with { Path = PathOf("Shop/App/App.csproj") };
+        var empty = app.Compilation.SyntaxTrees.Last();
+        var file = empty.WithChangedText(SourceText.From("public class Log(EntryCache cache);"));
+        LoadedProject[] targets = [app with { Compilation = app.Compilation.ReplaceSyntaxTree(empty, file) }];
+
+        Assert.True(
+            new InstallPlan(InstallLayout.Of(PathOf("Shop"), [app.Path]), targets, new(targets), null).HasCache
+        );
     }
 
     [Fact]
@@ -122,6 +136,16 @@ public sealed class InstallPlanTests : IDisposable
         _folder.Write(file, content);
 
         Assert.Contains(message, Assert.Throws<BadInputException>(() => Plan()).Message);
+    }
+
+    [Fact]
+    public void Root_IsAboveTheSolution_OnlyInAGitRepository()
+    {
+        string[] projects = [PathOf("Shop/Core/Core.csproj")];
+        Assert.Equal(PathOf("Shop"), InstallLayout.Of(PathOf("Shop/App"), projects).Root);
+
+        Directory.Delete(PathOf("Shop/.git"), recursive: true);
+        Assert.Throws<BadInputException>(() => InstallLayout.Of(PathOf("Shop/App"), projects));
     }
 
     private InstallPlan Plan(string source = PageCache)

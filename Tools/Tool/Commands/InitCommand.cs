@@ -56,7 +56,9 @@ internal sealed class InitCommand : Command
             _terminal,
             allFrameworks: true
         );
-        if (installs && !compiled.IsComplete)
+
+        // A compiler error is no obstacle, because the code may use the package already.
+        if (installs && solution.Projects.Any(project => project.Problems.Count > 0))
             throw new BadInputException(InstallAdvice.FailedLoad(compiled.Notes));
 
         _terminal.ShowProgress("Searching for caches");

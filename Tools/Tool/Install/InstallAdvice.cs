@@ -79,7 +79,7 @@ internal static class InstallAdvice
             '\n',
             [
                 .. notes.Select(Words.Printable),
-                "Nothing was changed, because a project has errors. Correct them, or select the other projects with --project.",
+                "Nothing was changed, because a project does not restore or load. Correct that, or select the other projects with --project.",
             ]
         );
 }

@@ -4,7 +4,7 @@ namespace MemTrace.Tool.Install;
 
 /// <summary>Where an installation may write. All paths are full paths.</summary>
 /// <param name="Root">The deepest folder that has the solution and its projects. No file outside of it is changed.</param>
-/// <param name="Repository">The root of the Git repository, or else <paramref name="Root"/>.</param>
+/// <param name="Repository">The root of the Git repository, or else the solution's folder.</param>
 /// <param name="Projects">The project files, in any language.</param>
 internal sealed record InstallLayout(string Root, string Repository, IReadOnlyList<string> Projects)
 {
@@ -12,19 +12,18 @@ internal sealed record InstallLayout(string Root, string Repository, IReadOnlyLi
     public static InstallLayout Of(string solutionFolder, IEnumerable<string> projectFiles)
     {
         List<string> projects = [.. projectFiles.Where(File.Exists).Distinct().Order(StringComparer.Ordinal)];
-        var repository = FoldersFrom(solutionFolder)
-            .FirstOrDefault(folder => Path.Exists(Path.Combine(folder, ".git")));
-        var root = FoldersFrom(solutionFolder)
-            .Where(folder => repository is null || IsIn(repository, folder))
-            .FirstOrDefault(folder => projects.TrueForAll(project => IsIn(folder, project)));
-        if (root is not null)
-            return new(root, repository ?? root, projects);
 
-        var limit = repository ?? solutionFolder;
-        throw new BadInputException(
-            $"'{projects.Find(project => !IsIn(limit, project))}' is outside of '{limit}', and --install changes no file there. "
-                + "Add the package MemTrace to each project yourself, and run 'memtrace init'."
-        );
+        // Without Git, nothing says that a folder above the solution belongs to it. It could be the user's home.
+        var repository = FoldersFrom(solutionFolder).FirstOrDefault(folder => Path.Exists(Path.Combine(folder, ".git")))
+            ?? solutionFolder;
+        if (projects.Find(project => !IsIn(repository, project)) is { } outside)
+            throw new BadInputException(
+                $"'{outside}' is outside of '{repository}'. --install changes only files in the Git repository, or else in the solution's folder. "
+                    + "Name a solution that is above its projects, or add the package yourself and run 'memtrace init'."
+            );
+
+        var root = FoldersFrom(solutionFolder).First(folder => projects.TrueForAll(project => IsIn(folder, project)));
+        return new(root, repository, projects);
     }
 
     public static bool IsIn(string folder, string path) =>

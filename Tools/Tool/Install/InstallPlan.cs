@@ -2,6 +2,8 @@ using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Tool.Install;
 
@@ -86,7 +88,17 @@ internal sealed class InstallPlan
         UnlinkedProject.Analyzed(target.Compilation, target.Options).IsTest;
 
     private static bool SeesCache(LoadedProject target) =>
-        target.AnnotatedCaches().Any() || target.CheckedLibraryCaches().Any();
+        target.AnnotatedCaches().Any() || target.CheckedLibraryCaches().Any() || AwaitsEntryCache(target);
+
+    /// <summary>Code that uses <see cref="EntryCache"/> does not compile until it has the package.</summary>
+    private static bool AwaitsEntryCache(LoadedProject target) =>
+        target.Compilation.SyntaxTrees.Any(file =>
+            file.GetRoot()
+                .DescendantNodes()
+                .OfType<IdentifierNameSyntax>()
+                .Where(name => name.Identifier.ValueText == nameof(EntryCache))
+                .Any(name => target.Compilation.GetSemanticModel(file).GetSymbolInfo(name).Symbol is null)
+        );
 
     /// <summary>A value that the user has set stays, also <c>false</c>.</summary>
     private static bool NeedsRequirement(LoadedProject target) =>
