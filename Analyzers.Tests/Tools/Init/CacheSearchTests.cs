@@ -121,6 +121,36 @@ public sealed class CacheSearchTests
         Assert.Equal(lines, LinesOf(Class("Outbox", $"long _used, _position; void Change(int size) {{ {updates} }}")));
 
     [Theory]
+    [InlineData("byte[]", "Length", "CountsMemory ; Outbox._size")]
+    [InlineData("ReadOnlyMemory<byte>", "Length", "CountsMemory ; Outbox._size")]
+    [InlineData("byte[][]", "Length")]
+    [InlineData("List<Page>", "Count")]
+    public void NumberOfEntries_IsNoCounterOfBytes(string type, string size, params string[] lines) =>
+        Assert.Equal(
+            lines,
+            LinesOf(
+                Class(
+                    "Outbox",
+                    $"long _size; void Swap({type} a, {type} b) {{ _size += a.{size}; _size -= b.{size}; }}"
+                )
+            )
+        );
+
+    [Fact]
+    public void CacheOfObjects_KeepsItsLineBesideACacheOfBuffers() =>
+        Assert.Equal(
+            ["LendsMemory ; NodeCache.Get", "LendsMemory ; PageCache.Get"],
+            LinesOf(
+                """
+                public abstract class Node;
+                public class Cell { public byte[] Value = []; }
+                public class Leaf : Node { public Cell[] Cells = []; }
+                public class NodeCache(Dictionary<int, Node> nodes) { public Node Get(int id) => nodes[id]; }
+                """ + CacheSources.PageCache
+            )
+        );
+
+    [Theory]
     [InlineData("public void Release() => Interlocked.Decrement(ref Users);", "", "Page.Release")]
     [InlineData("", "public void Unpin(Page page) => page.Users--;", "Pager.Unpin ; #page")]
     public void PinnedPage_GetsItsRelease(string inPage, string inCache, string release) =>

@@ -12,7 +12,7 @@ internal sealed record Lender(Output Output, string Reason, string? Doubt)
 
     public bool IsSure => Doubt is null;
 
-    /// <summary>It gets a line if the solution has no sure lender.</summary>
+    /// <summary>It gets a line if its cache has no sure lender.</summary>
     public bool IsNextBest { get; init; }
 }
 
@@ -26,9 +26,16 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         var lenders = WithoutNesting([
             .. code.Types.Where(type => type.TypeKind == TypeKind.Class).SelectMany(LendersOf),
         ]);
-        return lenders.Exists(lender => lender.IsSure)
-            ? lenders
-            : lenders.Select(lender => lender.IsNextBest ? lender with { Doubt = null } : lender);
+        var sure = lenders.FindAll(lender => lender.IsSure);
+        return lenders.Select(lender =>
+            lender.IsNextBest && !HasBetter(lender) ? lender with { Doubt = null } : lender
+        );
+
+        // A line for a member that returns another cache would end the flows from that cache.
+        bool HasBetter(Lender lender) =>
+            sure.Exists(other =>
+                SymbolEqualityComparer.Default.Equals(other.Cache, lender.Cache) || Returns(lender, other.Cache)
+            );
     }
 
     /// <summary>

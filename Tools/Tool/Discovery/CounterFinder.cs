@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
 
 namespace MemTrace.Tool.Discovery;
@@ -42,6 +43,8 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         var subtracted = updates.Find(update => update is { Adds: false, IsStep: false })?.Amount;
         if (added is null || subtracted is null || !Vocabulary.Size.IsIn($"{number.Name} {added} {subtracted}"))
             return null;
+        if (IsNumberOfEntries(added))
+            return null;
 
         var owner = number.ContainingType;
         var kept = SolutionCode
@@ -71,6 +74,23 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
             $"'{MemberWords.Of(number)}' rises by '{PathWords.Short(added)}' and falls by '{PathWords.Short(subtracted)}'.",
             isSure ? null : "Enable it if it counts bytes in memory."
         );
+    }
+
+    /// <summary><c>rows.Length</c> of a <c>byte[][]</c>: elements that are objects have sizes of their own.</summary>
+    private bool IsNumberOfEntries(ExpressionSyntax amount)
+    {
+        if (amount is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" or "Count" } size)
+            return false;
+        var collection = code.ModelOf(amount).GetTypeInfo(size.Expression).Type;
+
+        // The 'Length' of the user's own collection may be that of its bytes.
+        var element = collection switch
+        {
+            IArrayTypeSymbol array => array.ElementType,
+            INamedTypeSymbol { TypeArguments: [.., var last] } when FrameworkTypes.IsSystem(collection) => last,
+            _ => null,
+        };
+        return element is { IsReferenceType: true };
     }
 
     /// <summary>A string is left out as the key of a dictionary, where it says nothing about the values.</summary>

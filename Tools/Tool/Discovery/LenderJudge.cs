@@ -75,7 +75,7 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
             ? value.Payload >= Payload.Indirect || HasOpenSize(value.Type)
             : value.Payload >= (signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer);
 
-    /// <summary>Without a cache of buffers, the memory goes to a cache of objects that lead to buffers, or to a bounded one of any values.</summary>
+    /// <summary>A cache without buffers still takes much memory if its objects lead to buffers, or if it is bounded and has values of any size.</summary>
     private bool IsNextBest(Output output, CachedValue value) =>
         output.HasKey
         && signs.OfClass(output.Method.ContainingType) is { Strength: SignStrength.Strong } sign

@@ -68,6 +68,9 @@ internal sealed class SolutionCode
     /// <summary>Null for a symbol of a library, or of a project that is not searched.</summary>
     public LoadedProject? ProjectOf(ISymbol symbol) => _projects.GetValueOrDefault(symbol.ContainingAssembly ?? symbol);
 
+    /// <summary>The node must be in one of the <see cref="Files"/>.</summary>
+    public SemanticModel ModelOf(SyntaxNode node) => _files[node.SyntaxTree];
+
     /// <summary>The method itself, and those that override or implement it.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method) =>
         Shapes
