@@ -1,0 +1,53 @@
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Install;
+
+/// <summary>Where an installation may write. All paths are full paths.</summary>
+/// <param name="Root">The deepest folder that has the solution and its projects. No file outside of it is changed.</param>
+/// <param name="Repository">The root of the Git repository, or else the solution's folder.</param>
+/// <param name="Projects">The project files, in any language.</param>
+internal sealed record InstallLayout(string Root, string Repository, IReadOnlyList<string> Projects)
+{
+    /// <exception cref="BadInputException">A project is outside the repository.</exception>
+    public static InstallLayout Of(string solutionFolder, IEnumerable<string> projectFiles)
+    {
+        List<string> projects = [.. projectFiles.Where(File.Exists).Distinct().Order(StringComparer.Ordinal)];
+
+        // Without Git, nothing says that a folder above the solution belongs to it. It could be the user's home.
+        var repository = FoldersFrom(solutionFolder).FirstOrDefault(folder => Path.Exists(Path.Combine(folder, ".git")))
+            ?? solutionFolder;
+        if (projects.Find(project => !IsIn(repository, project)) is { } outside)
+            throw new BadInputException(
+                $"'{outside}' is outside of '{repository}'. --install changes only files in the Git repository, or else in the solution's folder. "
+                    + "Name a solution that is above its projects, or add the package yourself and run 'memtrace init'."
+            );
+
+        var root = FoldersFrom(solutionFolder).First(folder => projects.TrueForAll(project => IsIn(folder, project)));
+        return new(root, repository, projects);
+    }
+
+    public static bool IsIn(string folder, string path) =>
+        Path.GetRelativePath(folder, path) is var relative
+        && !Path.IsPathRooted(relative)
+        && relative.Split(Path.DirectorySeparatorChar)[0] != "..";
+
+    /// <summary>The folder, and then each one above it.</summary>
+    public static IEnumerable<string> FoldersFrom(string? folder)
+    {
+        for (; folder is not null; folder = Path.GetDirectoryName(folder))
+            yield return folder;
+    }
+
+    /// <summary>The nearest file with one of the names, from a project's folder up to the root. If there is none, the one to create in the root.</summary>
+    public string NearestFile(string project, params string[] names) =>
+        FoldersFrom(Path.GetDirectoryName(project))
+            .TakeWhile(folder => IsIn(Root, folder))
+            .SelectMany(folder => names.Select(name => Path.Combine(folder, name)))
+            .FirstOrDefault(File.Exists)
+        ?? Path.Combine(Root, names[0]);
+
+    /// <summary>How a file names an entry of the root.</summary>
+    public string RelativeTo(string file, string name) =>
+        Path.GetRelativePath(Path.GetDirectoryName(file)!, Path.Combine(Root, name))
+            .Replace(Path.DirectorySeparatorChar, '/');
+}
