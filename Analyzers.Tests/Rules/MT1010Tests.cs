@@ -92,6 +92,7 @@ public sealed class MT1010Tests
         "try { var next = _items.Dequeue(); return peer.WriteAsync(next).AsTask(); } catch { return Task.CompletedTask; }",
         ""
     )]
+    [InlineData("var next = _items.Dequeue(); return peer.WriteAsync(next).AsTask();", "")]
     public async Task RemovedElementThatNoFinallyBlockCovers_GetsNoCount_AndTheTitleSaysWhy(
         string send,
         string modifier = "async"

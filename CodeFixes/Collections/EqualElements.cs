@@ -16,6 +16,9 @@ internal static class EqualElements
     /// <param name="trustsKeys">Whether the class itself counts with the keys that it is given.</param>
     public static string? Obstacle(Fault fault, CollectionChange removal, ElementSize size, bool trustsKeys)
     {
+        if (removal is { Form: ChangeForm.Replace, IsShared: true } && MayDefineEquality(fault, removal.ValueType))
+            return $"an atomic replacement at '{OneLine.Of(removal.Node)}' would depend on the element's own 'Equals'. Subtract the old element by hand.";
+
         var measuresGivenKey =
             removal is { HasKeys: true, Key: not null } && size.Uses(ElementSize.Key) > 0 && !trustsKeys;
         var (compared, noun) =

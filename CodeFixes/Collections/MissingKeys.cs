@@ -20,7 +20,8 @@ internal static class MissingKeys
             return false;
         var uses = Expressions.UsesOf(fault, assignment.Store).Where(test.Contains).ToList();
         var keepsKey = Expressions.IsVariable(fault, key) && !Expressions.UsesOf(fault, key).Any(Expressions.IsWritten);
-        return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !branch.DescendantNodes().Any(MayRunOwnCode);
+        // Another member of the class could add the key in between.
+        return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !OwnCode.MayRunIn(fault, branch);
 
         bool IsMiss(ExpressionSyntax use) =>
             use.Parent
@@ -31,14 +32,5 @@ internal static class MissingKeys
             && (fault.SymbolOf(call) as IMethodSymbol)?.TestsKey() == true
             && SymbolFacts.Same(fault.SymbolOf(sought.Expression), key)
             && Surroundings.Widened(call, value: false) == (test.Condition, true);
-
-        // Another member of the class could add the key in between.
-        bool MayRunOwnCode(SyntaxNode node) =>
-            node is AwaitExpressionSyntax or YieldStatementSyntax or ThisExpressionSyntax
-            || (
-                node is ExpressionSyntax code
-                && fault.SymbolOf(code) is { Kind: SymbolKind.Method or SymbolKind.Property, ContainingType: { } owner }
-                && (owner.TypeKind == TypeKind.Delegate || SymbolFacts.Same(owner, assignment.Store.ContainingType))
-            );
     }
 }

@@ -37,8 +37,14 @@ internal static class Accounts
                 .Concat(counters)
                 .Concat(traces)
                 .GroupBy(account => account.Name, (_, forms) => forms.First())
-                .Where(account => !ControlsOtherCollection(fault, account, store)),
+                .Where(account => !ControlsOtherCollection(fault, account, store))
+                .Where(account => store is null || CanStartCount(account, store)),
         ];
+
+        bool CanStartCount(Account account, ISymbol field) =>
+            account is not TraceAccount { IsOwn: false } trace
+            || new Pairing(fault, account).Follows(field)
+            || AccountReceivers.IsPermanent(fault, trace);
     }
 
     /// <summary>The account that the user chose, or the only one.</summary>

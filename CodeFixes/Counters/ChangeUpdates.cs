@@ -117,7 +117,10 @@ internal sealed class ChangeUpdates(
     /// <summary><c>GetOrAdd</c> does not tell whether it has added its element. <c>TryAdd</c> does.</summary>
     private void AddIfMissing(AddTiming timing)
     {
-        var (store, key, stored) = (change.Receiver, Key(), newName("stored"));
+        // The factory computes with the key after its conversion, as to 'long'.
+        var isConverted = !SymbolEqualityComparer.Default.Equals(fault.TypeOf(change.Key!), change.KeyType);
+        var key = isConverted ? Code.Name(change.Key!, () => newName("key")) : Key();
+        var (store, stored) = (change.Receiver, newName("stored"));
         var element = change.Value!.Parent is SimpleLambdaExpressionSyntax factory ? Inlined(factory, key) : Element();
         var attempt = $"if ({store}.TryAdd({key}, {stored}))";
         NewStatement[] insertion =

@@ -29,13 +29,7 @@ internal static class CountObstacles
         if (LateBuffer(fault, stored, fields) is { } buffer)
             return $"'{OneLine.Of(buffer)}' may give an element of '{store}' another buffer after it was measured. Count that buffer by hand, where it is set and where the element leaves.";
 
-        if (
-            changes
-                .Where(change => change.Inserts)
-                .Select(change => HiddenNullIn(fault, change))
-                .FirstOrDefault(code => code is not null) is
-            { } missing
-        )
+        if (changes.SelectMany(change => Nulls.HiddenIn(fault, change)).FirstOrDefault() is { } missing)
             return $"'{OneLine.Of(missing)}' may put null where an element of '{store}' has a buffer, and its size would then throw. Make that type nullable, or count it by hand.";
         if (fields.Find(field => Expressions.UsesOf(fault, field).Any(use => IsInTotal(fault, use))) is { } summed)
             return $"'{summed.Name}' is measured on demand, and its elements would be counted twice. Measure all bytes of '{store}' in the same way.";
@@ -141,35 +135,6 @@ internal static class CountObstacles
         )
         where !isSubtractedAround && order.Leads(removal.Node, insertion.Node, stops: subtractions)
         select removal.Store;
-
-    /// <summary>A size trusts the nullable annotations. <c>null!</c> and the default value of a struct get around them.</summary>
-    private static ExpressionSyntax? HiddenNullIn(Fault fault, CollectionChange insertion) =>
-        Graphs
-            .Closure([insertion.Value!], code =>
-                Expressions.ValueOf(fault, code) is { } value ? [value] : OperandsOf(code)
-            )
-            .Find(code =>
-                code
-                    is PostfixUnaryExpressionSyntax
-                    {
-                        OperatorToken.Text: "!",
-                        Operand: LiteralExpressionSyntax or DefaultExpressionSyntax
-                    }
-                || (
-                    IsDefault(code)
-                    && fault.TypeOf(code) is { IsValueType: true, IsUnmanagedType: false } type
-                    && !Views.IsOne(type)
-                )
-            );
-
-    private static IEnumerable<ExpressionSyntax> OperandsOf(ExpressionSyntax code) =>
-        code.DescendantNodes(outer => outer == code || outer is not ExpressionSyntax).OfType<ExpressionSyntax>();
-
-    private static bool IsDefault(ExpressionSyntax code) =>
-        code
-            is DefaultExpressionSyntax
-                or LiteralExpressionSyntax { Token.Text: "default" }
-                or BaseObjectCreationExpressionSyntax { ArgumentList.Arguments: [], Initializer: null };
 
     /// <summary>An assignment to a buffer of an element. One that only prepares the element for its insertion is harmless.</summary>
     private static ExpressionSyntax? LateBuffer(Fault fault, StoredCopy stored, List<ISymbol> fields) =>

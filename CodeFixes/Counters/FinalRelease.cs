@@ -4,6 +4,7 @@ using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 using static MemTrace.CodeFixes.Editing.NewStatement;
 
 namespace MemTrace.CodeFixes.Counters;
@@ -19,17 +20,52 @@ internal sealed class FinalRelease(Fault fault, Pairing pairing, ElementSize siz
         fields = fields.FindAll(IsOutlived);
         if (fields.Count == 0)
             return true;
-        if (DisposeMethod.AllIn(fault) is not [_, ..] disposals)
-            return TryDeclare(edit, fields);
-        return disposals.TrueForAll(method =>
+        if (DisposeMethod.AllIn(fault) is not [_, ..] methods)
+            return IsAllowed(Disposals(fields).Obstacle) && TryDeclare(edit, fields);
+        return methods.TrueForAll(method =>
             fields.FindAll(field => !Empties(method, field) && !SubtractsContent(method, field)) is not [_, ..] left
-            || DisposeMethod.TryExtend(
-                edit,
-                method,
-                DisposeMethod.UnlessFinalizing(method, Emptying(left, method.ParameterList)),
-                code => MayClose(code, left)
+            || TryExtend(edit, method, left)
+        );
+    }
+
+    private Disposals Disposals(List<ISymbol> fields) => new(fault.Source, fields[0].ContainingType);
+
+    private bool IsAllowed(string? obstacle)
+    {
+        if (obstacle is not null)
+            fault.Refuse(obstacle);
+        return obstacle is null;
+    }
+
+    /// <summary>Emptying a field is harmless only if nothing reads it afterwards: not the rest of the disposal, and no consumer that still runs.</summary>
+    private bool TryExtend(SourceEdit edit, MethodDeclarationSyntax method, List<ISymbol> fields)
+    {
+        var disposals = Disposals(fields);
+        var rest = DisposeMethod.Rest(edit, method, code => MayClose(code, fields), disposals.IsGuard);
+        var needed = fields.Find(field =>
+            rest.Exists(code => disposals.Reaches(code, field, IsDisposed))
+            || (
+                CollectionChanges.IsConcurrent(field.HeldType())
+                && fault.ChangesOf(field).Any(IsTaken)
+                && !disposals.IsWaiting
             )
         );
+        var obstacle = needed is null
+            ? disposals.Obstacle
+            : $"'Dispose' would have to empty '{needed.Name}', and its elements may still be needed then. Empty it there yourself, after their last use.";
+        return IsAllowed(obstacle)
+            && DisposeMethod.TryExtend(
+                edit,
+                method,
+                DisposeMethod.UnlessFinalizing(fault, method, Emptying(fields, method.ParameterList)),
+                rest
+            );
+
+        static bool IsDisposed(IOperation use) =>
+            use.Parent is IInvocationOperation call && call.TargetMethod.IsDisposal();
+
+        static bool IsTaken(CollectionChange change) =>
+            change is { Form: ChangeForm.Take or ChangeForm.Drain } or { Form: ChangeForm.Remove, Key: null };
     }
 
     /// <summary>The owner takes a new <c>Dispose</c> for the end of all counts. So it also empties the fields that were counted before.</summary>

@@ -69,10 +69,9 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
             || SubtractionAfter(scope, size.For(key: null, NewNames.Escaped(variable.Name))) is not { } subtraction
         )
             return false;
-        if (element.UnawaitedTasks.FirstOrDefault() is { } task)
-            return scope is [var only]
-                && (only == task || only == task.Parent)
-                && ReturnedTask.TryAwait(fault, edit, task, subtraction);
+        // Only an 'async' method could wait for a task that it returns, and that would turn its exceptions into a faulted task.
+        if (element.UnawaitedTasks.Any())
+            return false;
         return scope[0] is StatementSyntax && TryAddFinally([.. scope.Cast<StatementSyntax>()], subtraction);
     }
 

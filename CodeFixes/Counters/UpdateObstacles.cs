@@ -27,6 +27,8 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             return inactive;
         if (fault.ChangesOf(change.Store).FirstOrDefault(HasSeveralAdditions) is { } unclear)
             return $"'{OneLine.Of(unclear.Node)}' has several additions, so the size of an element is unclear. Add that size once.";
+        if (MaySwapCollectionIn(change))
+            return $"an argument of '{OneLine.Of(change.Node)}' may give '{change.Store.Name}' another collection. Compute it in a statement of its own.";
         if (adds && AttemptBefore(change) is { } attempt)
             return $"'{OneLine.Of(attempt.Node)}' may have counted the element, or refused it. Store it only where that call succeeds, or count it by hand.";
         if (!subtracts)
@@ -40,6 +42,15 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             ? $"'{OneLine.Of(old.Node)}' may subtract the same element. Correct the subtractions by hand, so that each path has one."
             : null;
     }
+
+    /// <summary>A call reads its receiver before its arguments, so the element would go into the collection that has left.</summary>
+    private bool MaySwapCollectionIn(CollectionChange change) =>
+        fault
+            .ChangesOf(change.Store)
+            .Any(other =>
+                other is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax }
+                && Bodies.Around(other.Node) is not ConstructorDeclarationSyntax
+            ) && change.Operands.Exists(operand => OwnCode.MayRunIn(fault, operand));
 
     private bool HasSeveralAdditions(CollectionChange insertion) =>
         pairing.UpdatesOf(insertion, adds: true).ToList() is [_, _, ..] additions

@@ -47,47 +47,77 @@ internal static class DisposeMethod
                 .Where(method => method.IsDisposal()),
         ];
 
-    /// <summary>A finalizer calls <c>Dispose(false)</c>, and must not use other objects.</summary>
-    public static NewStatement[] UnlessFinalizing(MethodDeclarationSyntax method, NewStatement[] statements) =>
-        method.ParameterList.Parameters is [var disposing]
-            ? [Block($"if ({disposing.Identifier.Text})", statements)]
+    /// <summary>A finalizer calls <c>Dispose(false)</c>, and must not use other objects. A parameter for which a disposal passes anything but <c>true</c> means something else.</summary>
+    public static NewStatement[] UnlessFinalizing(
+        Fault fault,
+        MethodDeclarationSyntax method,
+        NewStatement[] statements
+    )
+    {
+        if (method.ParameterList.Parameters is not [var flag])
+            return statements;
+        var given =
+            from use in Expressions.UsesOf(
+                fault,
+                fault.Source.Model.GetDeclaredSymbol(method, fault.CancellationToken)!
+            )
+            where Bodies.Member(use) is MethodDeclarationSyntax { Identifier.ValueText: nameof(IDisposable.Dispose) }
+            from argument in (use.Parent as InvocationExpressionSyntax)?.ArgumentList.Arguments ?? default
+            select argument.Expression;
+        return given.All(value => value.IsKind(SyntaxKind.TrueLiteralExpression))
+            ? [Block($"if ({flag.Identifier.Text})", statements)]
             : statements;
+    }
 
-    /// <summary>Adds the statements as late as possible, so that the work that the method stops has ended. False if there is no place.</summary>
-    /// <param name="edit">The edit.</param>
-    /// <param name="method">A disposal.</param>
-    /// <param name="statements">They may run more than once.</param>
-    /// <param name="mustFollow">Whether some code must run after them.</param>
+    /// <summary>The code of a disposal that will run after new statements. These go as late as possible, so that the work which it stops has ended.</summary>
+    /// <param name="edit">The edit of its file.</param>
+    /// <param name="method">The disposal.</param>
+    /// <param name="mustFollow">Whether some code must run after the statements.</param>
+    /// <param name="mayPrecede">Whether a <c>return</c> may skip them.</param>
+    public static List<SyntaxNode> Rest(
+        SourceEdit edit,
+        MethodDeclarationSyntax method,
+        Func<SyntaxNode, bool> mustFollow,
+        Func<ReturnStatementSyntax, bool> mayPrecede
+    )
+    {
+        if (method.ExpressionBody is { } arrow)
+            return Bodies.Returns(edit.Source.Model.GetDeclaredSymbol(method)!) || mustFollow(arrow) ? [arrow] : [];
+        return
+        [
+            .. method.Body?.Statements.SkipWhile(statement => !MayLeave(statement) && !mustFollow(statement)) ?? [],
+        ];
+
+        bool MayLeave(StatementSyntax statement) =>
+            statement
+                .DescendantNodesAndSelf()
+                .OfType<ReturnStatementSyntax>()
+                .Any(exit => Bodies.Around(exit) == method && !mayPrecede(exit));
+    }
+
+    /// <summary>Adds statements, which may run more than once, in front of the <see cref="Rest"/> of a disposal. False if it has no body.</summary>
     public static bool TryExtend(
         SourceEdit edit,
         MethodDeclarationSyntax method,
         NewStatement[] statements,
-        Func<SyntaxNode, bool> mustFollow
+        List<SyntaxNode> rest
     )
     {
         if (method.ExpressionBody is { } arrow)
         {
-            var symbol = edit.Source.Model.GetDeclaredSymbol(method)!;
-            var old = edit.TakeBlock(arrow) ?? [Bodies.Last(symbol, $"{arrow.Expression}")];
-            edit.ToBlock(
-                arrow,
-                Bodies.Returns(symbol) || mustFollow(arrow) ? [.. statements, .. old] : [.. old, .. statements]
-            );
+            var old = edit.TakeBlock(arrow)
+                ?? [Bodies.Last(edit.Source.Model.GetDeclaredSymbol(method)!, $"{arrow.Expression}")];
+            edit.ToBlock(arrow, rest is [] ? [.. old, .. statements] : [.. statements, .. old]);
         }
         else if (method.Body is not { } body)
             return false;
-        else if (body.Statements.FirstOrDefault(statement => MayReturn(statement) || mustFollow(statement)) is { } next)
+        else if (rest is [StatementSyntax next, ..])
             edit.InsertBefore(next, statements);
         else if (body.Statements is [.., var last])
             edit.InsertAfter(last, statements);
         else
             edit.InsertAtStart(body, statements);
         return true;
-
-        bool MayReturn(StatementSyntax statement) =>
-            statement
-                .DescendantNodesAndSelf()
-                .Any(node => node is ReturnStatementSyntax && Bodies.Around(node) == method);
     }
 
     /// <summary>Overrides an inherited <c>Dispose</c> in a part of a class. False if there is no such method.</summary>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -84,6 +85,15 @@ internal static class Expressions
         ValueOf(fault, code) is { } value && new Purity(fault.Source, fault.CancellationToken).IsPure(value)
             ? value
             : null;
+
+    /// <summary>The values with all their parts, and those of the locals that they read.</summary>
+    public static List<ExpressionSyntax> WithOrigins(Fault fault, IEnumerable<ExpressionSyntax> values) =>
+        Graphs.Closure(values, code =>
+            ValueOf(fault, code) is { } value
+                ? [value]
+                : code.DescendantNodes(outer => outer == code || outer is not ExpressionSyntax)
+                    .OfType<ExpressionSyntax>()
+        );
 
     /// <summary>The expressions that name a symbol in the type around a finding.</summary>
     public static IEnumerable<ExpressionSyntax> UsesOf(Fault fault, ISymbol symbol) =>

@@ -33,8 +33,11 @@ internal static class NewMembers
     /// <summary>Adds a field after those that open the type.</summary>
     public static SourceEdit AddField(this SourceEdit edit, TypeDeclarationSyntax type, string line) =>
         type.Members.TakeWhile(member => member is FieldDeclarationSyntax).LastOrDefault() is { } last
-            ? edit.Insert(Comments.End(last), edit.Source.Layout.EndOfLine + TextOf(edit, last, [line]))
+            ? edit.AddFieldAfter(last, line)
             : edit.AddFirst(type, [line]);
+
+    public static SourceEdit AddFieldAfter(this SourceEdit edit, MemberDeclarationSyntax above, string line) =>
+        edit.Insert(Comments.End(above), edit.Source.Layout.EndOfLine + TextOf(edit, above, [line]));
 
     /// <summary>Adds a member after the fields and constructors that open the type.</summary>
     public static SourceEdit AddAfterFields(this SourceEdit edit, Fault fault, params string[] lines) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using Microsoft.CodeAnalysis;
@@ -31,6 +32,12 @@ internal static class Repetition
                     _ => part is ElementAccessExpressionSyntax,
                 }
             );
+
+    /// <summary>Whether a getter may depend on the elements of a collection, as the <c>Count</c> of its keys does.</summary>
+    public static bool MayReadCollection(IPropertySymbol property) =>
+        property.GetMethod?.KnownOperation() is { } operation
+            ? operation.Effect != CollectionEffect.Expose
+            : !OnlyReads(property) && !(property.IsStatic && property.IsLibrary());
 
     private static bool RunsCode(Fault fault, ExpressionSyntax part)
     {

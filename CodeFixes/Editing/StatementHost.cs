@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Editing;
@@ -35,18 +36,36 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
     }
 
     /// <summary>Narrows <c>return test ? a : b</c> to the arm that has a part. Any other host stays as it is.</summary>
-    public StatementHost InArmOf(ExpressionSyntax part, Func<ExpressionSyntax, NewStatement[]>? returnOtherArm = null)
+    public StatementHost InArmOf(ExpressionSyntax part)
     {
-        if (!Returns || Expression is not ConditionalExpressionSyntax choice || choice.Condition.Contains(part))
+        if (
+            !Returns
+            || Expression is not ConditionalExpressionSyntax choice
+            || choice.Condition.Contains(part)
+            || !CanSplit(choice)
+        )
             return this;
         var (arm, test, other) = choice.WhenTrue.Contains(part)
             ? (choice.WhenTrue, Negation.Of(choice.Condition), choice.WhenFalse)
             : (choice.WhenFalse, choice.Condition.ToString(), choice.WhenTrue);
-        var exit =
-            other is ThrowExpressionSyntax
-                ? [NewStatement.Line($"{other};")]
-                : returnOtherArm?.Invoke(other) ?? [NewStatement.Line($"return {other};")];
+        var exit = NewStatement.Line(other is ThrowExpressionSyntax ? $"{other};" : $"return {other};");
         return this with { Expression = arm, Guard = NewStatement.Block($"if ({test})", exit) };
+    }
+
+    /// <summary>Whether each arm can be returned by itself. In <c>object Cell() => has ? 1 : 0.5</c>, the first arm becomes a <c>double</c> first.</summary>
+    public bool CanSplit(ConditionalExpressionSyntax choice)
+    {
+        var model = Fault.Source.Model;
+        return model.GetConversion(choice, Fault.CancellationToken)
+                is { IsIdentity: true }
+                    or { IsConditionalExpression: true }
+            || (KeepsValue(choice.WhenTrue) && KeepsValue(choice.WhenFalse));
+
+        bool KeepsValue(ExpressionSyntax arm) =>
+            model.GetConversion(arm, Fault.CancellationToken)
+                is { IsIdentity: true }
+                    or { IsReference: true }
+                    or { IsThrow: true };
     }
 
     /// <summary>The host as a statement, with other text for some of its parts.</summary>

@@ -52,7 +52,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     private (string WhenTrue, string WhenFalse)? ReturnedValues =>
         (_host is { Returns: true } ? _host.Expression : null) switch
         {
-            ConditionalExpressionSyntax choice when choice.Condition == operation => (
+            ConditionalExpressionSyntax choice when choice.Condition == operation && _host!.CanSplit(choice) => (
                 $"{choice.WhenTrue}",
                 $"{choice.WhenFalse}"
             ),
@@ -109,7 +109,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         return true;
     }
 
-    /// <summary>The code before the operation must not read what it changes, directly or through a property of the class.</summary>
+    /// <summary>The code before the operation must not read what it changes: a field, a property of the class, or any view of a collection.</summary>
     private bool CanRunFirstIn(SyntaxNode code)
     {
         var fields = operation
@@ -117,12 +117,20 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             .OfType<IdentifierNameSyntax>()
             .Select(fault.SymbolOf)
             .OfType<IFieldSymbol>();
-        var earlier = code.DescendantNodes()
-            .OfType<IdentifierNameSyntax>()
-            .Where(name => name.SpanStart < operation.SpanStart && !Expressions.IsWritten(name))
-            .Select(fault.SymbolOf);
+        var earlier = code.DescendantNodes().Where(node => node.Span.End <= operation.SpanStart).ToList();
+        var runsOwnCode = OwnCode.MayRunIn(fault, operation);
         return Effects.CanRunBefore(operation, code, fault.Source.Model)
-            && !earlier.Any(read => fields.Contains(read, SymbolEqualityComparer.Default) || IsOwnProperty(read));
+            && !earlier.OfType<SpreadElementSyntax>().Any()
+            && !earlier.OfType<ExpressionSyntax>().Where(read => !Expressions.IsWritten(read)).Any(MaySeeChange);
+
+        bool MaySeeChange(ExpressionSyntax read) =>
+            fault.SymbolOf(read) switch
+            {
+                IFieldSymbol field => fields.Contains(field, SymbolEqualityComparer.Default)
+                    || (runsOwnCode && field is { IsReadOnly: false, IsConst: false }),
+                IPropertySymbol property => IsOwnProperty(property) || Repetition.MayReadCollection(property),
+                _ => false,
+            };
     }
 
     private bool IsOwnProperty(ISymbol? symbol) =>

@@ -50,7 +50,7 @@ internal static class EntryMembers
             where IsAccessible(fault, member) && !member.HeldType().IsRefLikeType
             select new EntryMember(
                 member.Name,
-                member.HeldType(),
+                TypeOfValueIn(member),
                 IsReadable: true,
                 type.IsValueType || IsImmutable(member)
             );
@@ -87,10 +87,26 @@ internal static class EntryMembers
             .FirstOrDefault(member => member.CanBeReferencedByName && IsAccessible(fault, member));
         return new(
             (reader ?? stored).Name,
-            field.Type,
+            TypeOfValueIn(stored),
             IsReadable: reader is not null && !(Views.IsOne(field.Type) && IsComputedByItsType(stored)),
             IsFixed: field.IsReadOnly || field.ContainingType.IsValueType || IsOnlyInitialized(fault, stored)
         );
+    }
+
+    /// <summary>The compiler does not make an object initializer set each member, so such a member may be null whatever its annotation says.</summary>
+    private static ITypeSymbol TypeOfValueIn(ISymbol member)
+    {
+        var declaration = member.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
+        var initializer = declaration?.ChildNodes().OfType<EqualsValueClauseSyntax>().FirstOrDefault()?.Value;
+        var isOptional =
+            member
+                is IPropertySymbol { SetMethod: not null, IsRequired: false }
+                    or IFieldSymbol { IsReadOnly: false, IsRequired: false }
+            && declaration is not ParameterSyntax
+            && !member.ContainingType.IsTupleType;
+        var mayBeNull = initializer is null ? isOptional : Nulls.IsSuppressed(initializer);
+        var type = member.HeldType();
+        return mayBeNull && type.IsReferenceType ? type.WithNullableAnnotation(NullableAnnotation.Annotated) : type;
     }
 
     /// <summary>Whether all code that can write the member is in sight, and does so only for a new object.</summary>

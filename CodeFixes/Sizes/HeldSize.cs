@@ -52,8 +52,19 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
     {
         // The [MemoryBytes] members of a copy stand for all that it has.
         var terms = TermsOf(fault, insertion).ToLookup(term => term.IsWithin(copy.Path));
-        var isReplaceable = terms[true].Any(term => term.Path == copy.Path && term.IsReplaceable);
-        return new([copy with { IsReplaceable = isReplaceable }, .. terms[false].Where(term => !term.IsText)]);
+        var declared = terms[true].FirstOrDefault(term => term.Path == copy.Path);
+        if (
+            declared is { Bytes: not null, Type.NullableAnnotation: NullableAnnotation.Annotated }
+            && PlainSizes.Has(copy.Type)
+        )
+            copy = copy with { Bytes = declared.Bytes };
+        return new([
+            copy with
+            {
+                IsReplaceable = declared?.IsReplaceable == true,
+            },
+            .. terms[false].Where(term => !term.IsText),
+        ]);
     }
 
     private static List<SizeTerm> TermsOf(Fault fault, CollectionChange insertion)

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
@@ -32,7 +33,8 @@ internal static class ViewCopies
             var canCopy =
                 insertion.Form is ChangeForm.Insert or ChangeForm.Replace or ChangeForm.Assign
                 && slices.TrueForAll(slice => Views.CanCopy(slice.Type) && !slice.IsInKey)
-                && !StoreUses.ComparesElements(fault, insertion);
+                && !StoreUses.ComparesElements(fault, insertion)
+                && !MayBeWrittenLater(fault, insertion);
             if (!canCopy || Rewrite(fault, insertion.Value!, parts, slices) is not { } element)
                 return null;
             elements[insertion] = element;
@@ -40,6 +42,36 @@ internal static class ViewCopies
 
         return elements;
     }
+
+    /// <summary>A slice of a buffer that the class can write shows what is written later, and a copy would not.</summary>
+    private static bool MayBeWrittenLater(Fault fault, CollectionChange insertion)
+    {
+        var hasBuffer = insertion
+            .Store.ContainingType.GetMembers()
+            .OfType<IFieldSymbol>()
+            .Any(field => IsWritable(field.Type));
+        return Expressions
+            .WithOrigins(fault, [insertion.Value!])
+            .Exists(code =>
+                (
+                    IsWritable(fault.TypeOf(code))
+                    && (code is ArrayCreationExpressionSyntax || IsOwnVariable(fault, code))
+                ) || (hasBuffer && OwnCode.MayRunIn(fault, code))
+            );
+    }
+
+    private static bool IsWritable(ITypeSymbol? type) =>
+        ByteHolders.IsOne(type) && !Views.CanCopy(type) && type!.SpecialType != SpecialType.System_String;
+
+    /// <summary>A field or a parameter, but no member of another object, such as the payload of a cache entry.</summary>
+    private static bool IsOwnVariable(Fault fault, ExpressionSyntax code) =>
+        code is IdentifierNameSyntax
+        && (
+            code.Parent is not MemberAccessExpressionSyntax access
+            || access.Name != code
+            || access.Expression is ThisExpressionSyntax
+        )
+        && fault.SymbolOf(code) is IFieldSymbol or IPropertySymbol or IParameterSymbol;
 
     /// <summary>Each view is copied at the innermost expression that has it.</summary>
     private static string? Rewrite(
@@ -84,9 +116,20 @@ internal static class ViewCopies
             { Name: "LogEntry", ContainingNamespace.Name: nameof(MemTrace) } entry =>
                 $"new {entry.ToMinimalDisplayString(fault.Source.Model, part.Code.SpanStart)}"
                     + $"({old}.Index, {old}.Term, {old}.Type, {old}.Data.ToArray(), {old}.Context.ToArray())",
-            { IsValueType: true } or { IsRecord: true, NullableAnnotation: NullableAnnotation.NotAnnotated } =>
+            { } type when type.IsValueType || IsImmutableRecord(type) =>
                 $"{old} with {{ {string.Join(", ", members.Select(member => $"{member} = {old}.{member}.ToArray()"))} }}",
             _ => null,
         };
     }
+
+    /// <summary>Code that still has the original could otherwise change it, and the stored copy would not show that.</summary>
+    private static bool IsImmutableRecord(ITypeSymbol type) =>
+        type is { IsRecord: true, NullableAnnotation: NullableAnnotation.NotAnnotated }
+        && !type.SelfAndBases()
+            .SelectMany(part => part.GetMembers())
+            .Any(member =>
+                member
+                    is { IsStatic: false }
+                        and (IFieldSymbol { IsReadOnly: false } or IPropertySymbol { SetMethod.IsInitOnly: false })
+            );
 }

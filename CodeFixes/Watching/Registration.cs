@@ -40,13 +40,15 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
             _ => null,
         };
 
-    /// <summary>Adds the call to each constructor. If there is none, one is declared in the given part of the class.</summary>
+    /// <summary>Adds the call to each constructor. If there is none, the given part of the class gets one, or a static field.</summary>
     public SourceEdit AddToConstructors(SourceEdit edit, TypeDeclarationSyntax type)
     {
         EndInDispose(edit, type, isReadOnly: true);
         foreach (var constructor in Constructors.Cast<ConstructorDeclarationSyntax>())
             AddTo(constructor, edit.At(constructor));
-        if (Constructors is [])
+        if (Constructors is [] && member.IsStatic)
+            DeclareStaticField(type, edit.At(type));
+        else if (Constructors is [])
             Declare(type, edit.At(type));
         return edit;
     }
@@ -109,21 +111,32 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
             edit.Insert(end, call + " ");
     }
 
+    /// <summary>A static constructor would change when the other static fields get their values.</summary>
+    private void DeclareStaticField(TypeDeclarationSyntax type, SourceEdit edit)
+    {
+        var declared = member.Locations[0].SourceSpan;
+        var above = type.Members.First(other => other.Span.Contains(declared));
+        var initialized = TraceNode
+            .FieldsBeside(member)
+            .Where(other =>
+                other.Locations[0].SourceTree == type.SyntaxTree && other.Locations[0].SourceSpan.Start < declared.Start
+            );
+        var call = Statement(initialized, edit, above.SpanStart);
+        edit.AddFieldAfter(
+            above,
+            $"private static readonly {RegistrationEnd.TypeAt(edit, type)} {RegistrationEnd.NameFor(edit, type, member, method)} = {call.Head}"
+        );
+    }
+
     /// <summary>It has the accessibility of the constructor that the compiler wrote.</summary>
     private void Declare(TypeDeclarationSyntax type, SourceEdit edit)
     {
-        var modifier =
-            member.IsStatic ? "static"
-            : member.ContainingType.IsAbstract ? "protected"
-            : "public";
+        var modifier = member.ContainingType.IsAbstract ? "protected" : "public";
         var call = Statement(TraceNode.FieldsBeside(member), edit, type.OpenBraceToken.Span.End);
-        string[] summary = member.IsStatic
-            ? []
-            : ["/// <summary>Creates an object whose bytes are in the memory trace.</summary>"];
         edit.AddAfterFields(
             type,
             [
-                .. summary,
+                "/// <summary>Creates an object whose bytes are in the memory trace.</summary>",
                 .. NewStatement.Braced($"{modifier} {type.Identifier.Text}()", call).Lines("", edit.Source.Layout),
             ]
         );

@@ -13,6 +13,16 @@ internal static class RegistrationEnd
 {
     public static bool IsDue(ISymbol member) => !member.IsStatic && DisposeMethod.Of(member.ContainingType) is not [];
 
+    /// <summary>The name of the field that keeps a registration.</summary>
+    public static string NameFor(SourceEdit edit, TypeDeclarationSyntax type, ISymbol member, string suffix) =>
+        NewMembers.FreeName(edit.Source, type.Members[0], NewMembers.FieldName(member.Name, suffix));
+
+    /// <summary>The type of that field, as a class names it.</summary>
+    public static string TypeAt(SourceEdit edit, TypeDeclarationSyntax type) =>
+        edit
+            .Source.Model.Compilation.GetSpecialType(SpecialType.System_IDisposable)
+            .ToMinimalDisplayString(edit.Source.Model, type.OpenBraceToken.Span.End);
+
     /// <summary>Declares a field for the registration, and disposes it. The edit gets a flaw if the class has no place for that.</summary>
     /// <param name="edit">The edit.</param>
     /// <param name="type">The part of the class that gets new members.</param>
@@ -31,14 +41,10 @@ internal static class RegistrationEnd
         if (!IsDue(member))
             return null;
 
-        var (own, position) = (edit.At(type), type.OpenBraceToken.Span.End);
-        var model = own.Source.Model;
-        var name = NewMembers.FreeName(own.Source, type.Members[0], NewMembers.FieldName(member.Name, suffix));
-        var disposable = model
-            .Compilation.GetSpecialType(SpecialType.System_IDisposable)
-            .ToMinimalDisplayString(model, position);
-        var mark = model.GetNullableContext(position).AnnotationsEnabled() ? "?" : "";
-        own.AddField(type, $"private {(isReadOnly ? "readonly " : "")}{disposable}{mark} {name};");
+        var own = edit.At(type);
+        var name = NameFor(own, type, member, suffix);
+        var mark = own.Source.Model.GetNullableContext(type.OpenBraceToken.Span.End).AnnotationsEnabled() ? "?" : "";
+        own.AddField(type, $"private {(isReadOnly ? "readonly " : "")}{TypeAt(own, type)}{mark} {name};");
 
         // A constructor that fails may dispose its object before it has registered.
         NewStatement[] end = [NewStatement.Line($"{name}?.Dispose();")];
@@ -46,8 +52,14 @@ internal static class RegistrationEnd
         var isEnded = disposals is []
             ? DisposeMethod.TryOverride(own, type, member.ContainingType, end)
             : disposals.TrueForAll(method =>
-                DisposeMethod.TryExtend(edit.At(method), method, end, mustFollow: _ => false)
+                DisposeMethod.TryExtend(
+                    edit.At(method),
+                    method,
+                    end,
+                    DisposeMethod.Rest(edit.At(method), method, mustFollow: _ => false, mayPrecede: _ => false)
+                )
             );
+        edit.Flaw ??= new Disposals(edit.Source, member.ContainingType).Obstacle;
         if (!isEnded)
             edit.Flaw ??=
                 $"'{member.ContainingType.Name}' has no 'Dispose' of its own in which a registration could end. Register by hand, and end that where the object's use ends.";
