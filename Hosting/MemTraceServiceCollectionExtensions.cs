@@ -34,7 +34,7 @@ public static class MemTraceServiceCollectionExtensions
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
-            services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>();
+            services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>().AddSingleton<IncompleteMonitor>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);

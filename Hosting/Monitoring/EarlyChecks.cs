@@ -10,6 +10,8 @@ internal sealed class EarlyChecks(PressureMonitor monitor, IOptions<MemTraceOpti
     // A check may wait for a collection. Writers must not fill the rest of the memory meanwhile, nor wait as long.
     private static readonly TimeSpan s_maxWait = TimeSpan.FromMilliseconds(50);
 
+    private static readonly GarbageCollectorMemoryUsage s_heap = new();
+
     private long _nextReadingAt = BytesBetweenReadings;
 
     /// <param name="grownBytes">The sum of all growth so far.</param>
@@ -38,10 +40,7 @@ internal sealed class EarlyChecks(PressureMonitor monitor, IOptions<MemTraceOpti
         if (last.Kind == MemoryMeasureKind.Trace || last.LimitBytes == long.MaxValue)
             return false;
 
-        long used =
-            last.Kind == MemoryMeasureKind.Heap
-                ? GC.GetTotalMemory(forceFullCollection: false)
-                : monitor.Source.Read().UsedBytes;
+        long used = (last.Kind == MemoryMeasureKind.Heap ? s_heap : monitor.Source).Read().UsedBytes;
         return used > last.UsedBytes && used >= options.Value.HighMark * last.LimitBytes;
     }
 }

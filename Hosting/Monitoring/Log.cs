@@ -189,4 +189,12 @@ internal static partial class Log
             + "Set MemTraceOptions.UsesDefaultTrace to include them."
     )]
     public static partial void DefaultTraceUnused(this ILogger logger, long bytes);
+
+    [LoggerMessage(
+        21,
+        LogLevel.Warning,
+        "A gauge or a watched field of '{Node}' could not be read in full, so limits may not see its bytes. "
+            + "Check that its function neither throws nor waits. This is logged once for each node."
+    )]
+    public static partial void NodeIncomplete(this ILogger logger, string node);
 }

@@ -2,7 +2,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace MemTrace.Hosting;
 
-internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor stalls) : IHealthCheck
+internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor stalls, IncompleteMonitor incomplete)
+    : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken)
     {
@@ -16,6 +17,8 @@ internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor st
         Stall? stall = stalls.Find().FirstOrDefault();
         if (stall is not null)
             description += " " + stall.Describe();
+        if (incomplete.Describe() is { } nodes)
+            description += " " + nodes;
 
         // A full cache passes through NearHigh before every eviction, so that level is healthy.
         HealthStatus status =

@@ -36,7 +36,7 @@ internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, long Us
     public static MemorySample Now(MemoryTrace root, MemoryPressure pressure) =>
         new(
             DateTimeOffset.UtcNow,
-            GC.GetTotalMemory(forceFullCollection: false),
+            new GarbageCollectorMemoryUsage().Read().UsedBytes,
             pressure.UsedBytes,
             root.GetStatistics()
         );

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Caching;
 
@@ -9,26 +9,8 @@ public sealed class OutOfMemoryTests
     public async Task CallOnAFullHeap_ChangesAllOrNothing_AndNeverFailsToFreeMemory()
     {
         Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
-        string subject = Path.Combine(AppContext.BaseDirectory, "MemTrace.Tests.Subject.dll");
-        var start = new ProcessStartInfo("dotnet", [subject, "out-of-memory"]) { RedirectStandardOutput = true };
-        start.Environment["DOTNET_gcConcurrent"] = "0";
-        using Process process = Process.Start(start)!;
-        string[] lines;
-        try
-        {
-            // A gate that a failed call did not leave would stop the process for ever.
-            string output = await process
-                .StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken)
-                .WaitAsync(TimeSpan.FromMinutes(3), TestContext.Current.CancellationToken);
-            await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-            lines = output.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
-        }
-        finally
-        {
-            process.Kill();
-        }
+        string[] lines = await SubjectProcess.RunAsync("out-of-memory", "DOTNET_gcConcurrent=0");
 
-        Assert.Equal(0, process.ExitCode);
         Assert.All(lines, line => Assert.Contains(" intact ", line, StringComparison.Ordinal));
         HashSet<string> failed =
         [

@@ -161,5 +161,25 @@ public sealed class GaugeTests : MeasuringTest
         Assert.Equal((5, 5), (usage[("gauge-root/a", part)], usage.Values.Sum()));
     }
 
+    [Fact]
+    public void IncompleteNode_IsFound_AndHasAMetric()
+    {
+        MemoryTrace root = Timers.NewRoot("incomplete-root");
+        using var metrics = new MemoryTraceMetrics(root);
+        Assert.Empty(Collect(root, "memtrace.incomplete"));
+        Assert.Empty(root.FindIncompleteNodes());
+        root.Child("empty").Gauge(this, _ => 0);
+        root.Child("a").Child("broken").Gauge(this, _ => -1);
+        root.Measure();
+
+        var incomplete = Collect(root, "memtrace.incomplete");
+
+        Assert.Equal((1, 0), (incomplete[("incomplete-root/a", "")], incomplete[("incomplete-root/empty", "")]));
+        Assert.Equal("broken", Assert.Single(root.FindIncompleteNodes()).Name);
+        Assert.Empty(root.Child("empty").FindIncompleteNodes());
+        Assert.True(root.Remove("a"));
+        Assert.Empty(root.FindIncompleteNodes());
+    }
+
     private IDisposable Gauge() => Root.Child("a").Gauge(this, static self => self._bytes);
 }

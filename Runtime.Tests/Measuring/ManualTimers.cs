@@ -3,17 +3,28 @@ namespace MemTrace.Tests.Measuring;
 /// <summary>A clock and timers that only the test moves.</summary>
 internal sealed class ManualTimers : TimeProvider
 {
+    private long _workMilliseconds;
+
     public List<ManualTimer> Running { get; } = [];
 
     public long Milliseconds { get; set; }
+
+    public ReadingClock Clock => new(this, () => TimeSpan.FromMilliseconds(_workMilliseconds));
 
     public override long TimestampFrequency => 1000;
 
     public MemoryTrace NewRoot(string name = "root")
     {
         var root = new MemoryTrace(name);
-        root.EnsureTree().Timers = this;
+        root.EnsureTree().ReadingClock = Clock;
         return root;
+    }
+
+    /// <summary>Lets time pass in which the thread does not wait. Returns the time.</summary>
+    public long Work(long milliseconds)
+    {
+        _workMilliseconds += milliseconds;
+        return Milliseconds += milliseconds;
     }
 
     public override long GetTimestamp() => Milliseconds;

@@ -6,7 +6,9 @@ public abstract class MeasuringTest : IDisposable
     /// <summary>The heap bytes of a <see cref="Block"/>.</summary>
     protected const int BlockBytes = 1024;
 
-    protected MemoryTrace Root => field ??= Timers.NewRoot();
+    protected MeasuringTest() => Root = Timers.NewRoot();
+
+    protected MemoryTrace Root { get; }
 
     private protected ManualTimers Timers { get; } = new();
 

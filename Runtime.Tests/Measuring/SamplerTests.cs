@@ -20,22 +20,6 @@ public sealed class SamplerTests : MeasuringTest
     }
 
     [Fact]
-    public void SlowWalks_GetLongerPauses_AndGaugesDoNot()
-    {
-        Root.Gauge(this, _ => 1);
-        Root.Watch(this, _ => Timers.Milliseconds += 1000);
-
-        Assert.Equal([1, 1], PausesAfterATick());
-        Assert.Equal([1, 99], PausesAfterATick());
-
-        double[] PausesAfterATick()
-        {
-            Timers.Running.ForEach(timer => timer.Fire());
-            return [.. Timers.Running.Select(timer => timer.Pause.TotalSeconds)];
-        }
-    }
-
-    [Fact]
     public async Task RealTimer_Reads_WithoutTheCallersContext()
     {
         var local = new AsyncLocal<string?> { Value = "request" };
@@ -49,7 +33,7 @@ public sealed class SamplerTests : MeasuringTest
     [Fact]
     public void ReadingWithoutMemory_IsIncomplete()
     {
-        var sampler = new FullHeapSampler(Timers);
+        var sampler = new FullHeapSampler(Timers.Clock);
         sampler.Add(Registration<long>.Create(Root, this, _ => 1, kind: null));
 
         sampler.Read();
@@ -58,8 +42,8 @@ public sealed class SamplerTests : MeasuringTest
         GC.KeepAlive(sampler);
     }
 
-    private sealed class FullHeapSampler(TimeProvider time) : Sampler<long>(time)
+    private sealed class FullHeapSampler(ReadingClock clock) : Sampler<long>(clock)
     {
-        protected override Sample[] TakeSamples(Registration<long>[] registrations) => new Sample[int.MaxValue];
+        protected override Sample[] TakeSamples(Reading<long> reading) => new Sample[int.MaxValue];
     }
 }

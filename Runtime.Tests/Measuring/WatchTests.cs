@@ -120,21 +120,6 @@ public sealed class WatchTests : MeasuringTest
         Assert.Equal((11, BlockBytes + 11), (Root.LimitedBytes, Root.TotalBytes));
     }
 
-    [Fact]
-    public void WalkBeyondItsBudget_IsIncomplete_UntilTheFieldShrinks()
-    {
-        object[] items = [.. Enumerable.Range(0, FieldWalk.MaxObjects).Select(_ => new object())];
-        Watch("large", items, WatchKind.Cache);
-        Watch("later", new[] { Block() });
-
-        Assert.InRange(Measure("large")[0], 31 << 20, 32 << 20);
-        Assert.All(Root.Snapshot().Children, child => Assert.True(child.IsIncomplete));
-
-        Array.Clear(items);
-        Assert.Equal([32 + BlockBytes], Measure("later"));
-        Assert.False(Root.Snapshot().IsIncomplete);
-    }
-
     private sealed class Untouchable
     {
         public override bool Equals(object? obj) => throw new NotSupportedException();

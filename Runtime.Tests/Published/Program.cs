@@ -3,6 +3,7 @@ using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using MemTrace;
+using MemTrace.Tests.Graphs;
 
 // Each part of the library once, in a process that was compiled ahead of time or trimmed. The exit code is the number of failures.
 var failures = 0;
@@ -52,6 +53,7 @@ using (MemoryTrace.Default.Gauge(root, _ => 7))
 }
 
 WatchField();
+CompareGraphs();
 Console.WriteLine($".NET {Environment.Version} {(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
 return failures;
 
@@ -69,6 +71,14 @@ void WatchField()
     root.Measure();
     Expect(RuntimeFeature.IsDynamicCodeSupported ? cost : -1, root.Snapshot().IsIncomplete ? -1 : root.TotalBytes, "watched");
     GC.KeepAlive(field);
+}
+
+[UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
+void CompareGraphs()
+{
+    if (!RuntimeFeature.IsDynamicCodeSupported) return;
+    var faults = GraphSurvey.Run(seeds: 1);
+    Expect(0, faults.Count, string.Join('\n', faults));
 }
 
 void Expect(long expected, long actual, string what)

@@ -1,9 +1,18 @@
+using System.Runtime;
 using MemTrace;
+using MemTrace.Tests.Graphs;
 using MemTrace.Tests.Subject;
 
 if (args is ["out-of-memory"])
 {
     FullHeapRun.PrintAll();
+    return;
+}
+
+if (args is ["graphs"])
+{
+    Console.WriteLine($"server: {GCSettings.IsServerGC}");
+    GraphSurvey.Run(seeds: 2).ForEach(Console.WriteLine);
     return;
 }
 

@@ -19,7 +19,7 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
     // The live bytes outside of the caches. Null unless the last requested collection has ended the pressure.
     private long? _otherLiveBytes;
 
-    private static long HeapBytes => GC.GetTotalMemory(forceFullCollection: false);
+    private static long HeapBytes => HeapUsage.ReadBytes();
 
     private static long SurvivingBytes =>
         new[] { GCKind.Background, GCKind.FullBlocking }

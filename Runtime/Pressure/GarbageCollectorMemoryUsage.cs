@@ -7,5 +7,9 @@ public sealed class GarbageCollectorMemoryUsage : IMemoryUsageSource
     public bool ShowsFreedBytesAtOnce => false;
 
     /// <inheritdoc/>
-    public MemoryUsage Read() => new(GC.GetTotalMemory(forceFullCollection: false), GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+    public MemoryUsage Read()
+    {
+        var last = GC.GetGCMemoryInfo();
+        return new(HeapUsage.ReadBytes(last), last.TotalAvailableMemoryBytes);
+    }
 }

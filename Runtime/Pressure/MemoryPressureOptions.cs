@@ -27,7 +27,7 @@ public sealed class MemoryPressureOptions
     /// <summary>
     /// Whether a check may start a full garbage collection when usage stays high and the source shows freed bytes only after one. Without
     /// it, a process that rejects all writes may never allocate enough to collect, and rejects for ever. It also lets a check collect
-    /// before it evicts, so that caches are not evicted for garbage. The default is true.
+    /// before it evicts, so that caches are not evicted for garbage, nor for the gauges and watched fields of dead owners. The default is true.
     /// </summary>
     public bool RequestsCollections { get; init; } = true;
 

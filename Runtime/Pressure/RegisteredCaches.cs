@@ -8,6 +8,7 @@ internal sealed class RegisteredCaches(PressureEvents events)
 
     // Checks work on a copy, because they call user code. Null after a change.
     private RegisteredCache[]? _copy;
+    private TreeState[]? _trees;
 
     public void Add(EntryCache cache)
     {
@@ -58,6 +59,13 @@ internal sealed class RegisteredCaches(PressureEvents events)
         return bytes;
     }
 
+    /// <summary>The trees that the caches are in. The array must not be changed.</summary>
+    public TreeState[] Trees()
+    {
+        lock (_lock)
+            return _trees ??= [.. _caches.Values.Select(cache => cache.Node.EnsureTree()).Distinct()];
+    }
+
     /// <summary>Covers the changes that nothing announces: a new registration, or more evictable bytes in a user's cache.</summary>
     public void EvictForWaiters()
     {
@@ -102,7 +110,7 @@ internal sealed class RegisteredCaches(PressureEvents events)
 
         cache.Node.EnsureTree().Caches.Add(cache);
         _caches.Add(cache.Key, cache);
-        _copy = null;
+        (_copy, _trees) = (null, null);
         return true;
     }
 
@@ -111,7 +119,7 @@ internal sealed class RegisteredCaches(PressureEvents events)
         if (!_caches.Remove(key, out RegisteredCache? cache))
             return;
 
-        _copy = null;
+        (_copy, _trees) = (null, null);
         cache.Node.EnsureTree().Caches.Remove(cache);
         if (_caches.Count < _caches.Capacity / 4)
             _caches.TrimExcess(2 * _caches.Count);

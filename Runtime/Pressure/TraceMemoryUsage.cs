@@ -32,4 +32,6 @@ public sealed class TraceMemoryUsage : IMemoryUsageSource
 
     /// <inheritdoc/>
     public MemoryUsage Read() => new(_trace.LimitedBytes, _budgetBytes ?? _trace.LimitBytes ?? long.MaxValue);
+
+    internal MemoryTrace Trace => _trace;
 }

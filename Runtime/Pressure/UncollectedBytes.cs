@@ -74,7 +74,7 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         if (source.ShowsFreedBytesAtOnce || !requestsCollections)
             return false;
 
-        long heap = GC.GetTotalMemory(forceFullCollection: false);
+        long heap = HeapUsage.ReadBytes();
         if (!_schedule.TryRequest(Environment.TickCount64, heap, excessBytes))
             return LastFullCollection <= _requestedAfter;
 

@@ -21,6 +21,7 @@ namespace MemTrace;
 /// <item><term><c>memtrace.pools.leaks</c></term><description>Rented buffers that were garbage collected without a return, by <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.pressure.evicted</c></term><description>The bytes that evictions freed, by the root's <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.measure.usage</c>, <c>memtrace.measure.limit</c>, <c>memtrace.measure.deciding</c></term><description>The bytes of each <see cref="MemoryMeasure"/>, and 1 for the one that decides the level, by <c>measure</c> and the root's <c>trace</c>.</description></item>
+/// <item><term><c>memtrace.incomplete</c></term><description>1 if a gauge or a watched field could not be read in full, and otherwise 0, by <c>trace</c>. It has series once the tree has had a registration.</description></item>
 /// </list>
 /// The attribute <c>trace</c> is the path from the root, with a backslash before each slash or backslash in a child's name. Nodes further
 /// down than the depth, and nodes beyond <see cref="MaxNodes"/>, count at the node above them.
@@ -36,6 +37,7 @@ public sealed class MemoryTraceMetrics : IDisposable
     private const string UsageName = "memtrace.usage";
     private const string LongestWait = "memtrace.reservations.longest_wait";
     private const string LongestStall = "memtrace.reservations.longest_stall";
+    private const string IncompleteName = "memtrace.incomplete";
     private const int DefaultMaxNodes = 250;
 
     private readonly Meter _meter;
@@ -76,6 +78,7 @@ public sealed class MemoryTraceMetrics : IDisposable
         _meter.CreateObservableGauge(LongestStall, () => Each(LongestStall, node => node.Reading.Claims.LongestStall.TotalSeconds), "s", "How long requests have waited or failed at a limit.");
         AddCounter("memtrace.reservations.canceled", events => events.Canceled, "{request}", "Requests that were canceled while they waited.");
         AddCounter("memtrace.pools.leaks", events => events.CollectedBuffers, "{buffer}", "Rented buffers that were garbage collected without a return.");
+        _meter.CreateObservableGauge(IncompleteName, Incomplete, "{node}", "1 if a gauge or a watched field could not be read in full, otherwise 0.");
         if (pressure is null) return;
         _meter.CreateObservableUpDownCounter("memtrace.limit", () => OfPressure(guard => guard.LimitBytes), "By", "Bytes that may be in use.");
         _meter.CreateObservableCounter("memtrace.rejections", () => OfPressure(guard => guard.Rejections), "{request}", "Requests that were turned away for want of memory.");
@@ -146,6 +149,9 @@ public sealed class MemoryTraceMetrics : IDisposable
 
         return measurements;
     }
+
+    private IEnumerable<Measurement<long>> Incomplete() =>
+        _scrape is { HasRegistrations: true } ? Each(IncompleteName, node => node.Reading.Claims.IsIncomplete ? 1L : 0L) : [];
 
     private IEnumerable<Measurement<T>> Each<T>(string instrument, Func<NodeMetrics, T> select)
         where T : struct =>

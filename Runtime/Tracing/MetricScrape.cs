@@ -18,6 +18,9 @@ internal sealed class MetricScrape(MetricSeries series)
     private int _thread;
     private long _servedAt;
 
+    /// <inheritdoc cref="MetricSeries.HasRegistrations"/>
+    public bool HasRegistrations => series.HasRegistrations;
+
     /// <summary>The result must not be changed.</summary>
     public List<NodeMetrics> Read(string instrument, int maxNodes, int maxSeries = SeriesBudget.DefaultMaxSeries)
     {

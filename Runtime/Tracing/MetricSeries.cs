@@ -14,6 +14,9 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
     // Nodes up to this number that are not chosen have already counted in an ancestor.
     private long _newestLeftOut;
 
+    /// <summary>Whether the tree has had a gauge or a watched field. Any thread may ask.</summary>
+    public bool HasRegistrations => root.EnsureTree().Samplers is not null;
+
     /// <summary>Walks the tree once.</summary>
     public List<NodeMetrics> Read(int maxNodes, int maxSeries)
     {

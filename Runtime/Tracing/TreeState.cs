@@ -7,9 +7,7 @@ internal sealed class TreeState
     private readonly HashSet<CopyLedger> _disposedCaches = [];
     private readonly Lock _lock = new();
 
-    // Null until the first registration.
-    private volatile GaugeSampler? _gauges;
-    private volatile WatchSampler? _watches;
+    private volatile TreeSamplers? _samplers;
 
     // The metrics of the default root, and how many were created for this root, with those.
     private volatile MemoryTraceMetrics? _offeredMetrics;
@@ -26,8 +24,11 @@ internal sealed class TreeState
     /// <summary>The time for stalls, in milliseconds.</summary>
     public Func<long> Clock { get; set; } = static () => Environment.TickCount64;
 
-    /// <summary>The timers for gauges and watched fields.</summary>
-    public TimeProvider Timers { get; set; } = TimeProvider.System;
+    /// <summary>Null until the first gauge or watched field.</summary>
+    public TreeSamplers? Samplers => _samplers;
+
+    /// <summary>The clock of the samplers, or null for the system's.</summary>
+    public ReadingClock? ReadingClock { get; set; }
 
     /// <summary>After this time, no limit remembers a refused or canceled request.</summary>
     public long FailuresExpireAt { get; set; } = long.MinValue;
@@ -38,25 +39,15 @@ internal sealed class TreeState
     /// <summary>Held while a node's counts move to its parent. It is taken before any gate.</summary>
     public Lock Removal { get; } = new();
 
-    public GaugeSampler EnsureGauges()
+    public TreeSamplers EnsureSamplers(MemoryTrace root)
     {
-        if (_gauges is null)
-            Interlocked.CompareExchange(ref _gauges, new GaugeSampler(Timers), null);
-        return _gauges;
-    }
-
-    public WatchSampler EnsureWatches(MemoryTrace root)
-    {
-        HasExemptBytes = true;
-        if (_watches is null)
-            Interlocked.CompareExchange(ref _watches, new WatchSampler(root, Timers), null);
-        return _watches;
-    }
-
-    public void Measure()
-    {
-        _gauges?.Read();
-        _watches?.Read();
+        if (_samplers is null)
+            Interlocked.CompareExchange(
+                ref _samplers,
+                new TreeSamplers(root, ReadingClock ?? ReadingClock.System),
+                null
+            );
+        return _samplers;
     }
 
     /// <summary>Keeps these metrics until the root gets others. Together they would publish each byte twice.</summary>

@@ -130,6 +130,15 @@ internal sealed class NodeClaims(MemoryTrace node)
         return _measured;
     }
 
+    /// <summary>The measured bytes that count toward limits.</summary>
+    public long ReadLimitedMeasuredBytes()
+    {
+        Gate.Enter();
+        long bytes = _measured is { } measured ? measured.Bytes - measured.ExemptBytes : 0;
+        Gate.Exit();
+        return bytes;
+    }
+
     /// <summary>Applies a change of <see cref="MemoryTrace.LimitsWatchedBytes"/>.</summary>
     public void SettleMeasured()
     {

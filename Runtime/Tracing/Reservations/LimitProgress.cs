@@ -56,6 +56,19 @@ internal sealed class LimitProgress(Quota quota)
             : null;
     }
 
+    /// <summary>The size of the oldest waiting request, or else of the largest that has lately failed. Zero without either.</summary>
+    public long ReadNeededBytes()
+    {
+        if (quota.OldestRequest is { } waiting)
+            return waiting.Bytes;
+
+        long now = quota.Tree.Clock();
+        _gate.Enter();
+        long bytes = _failures?.IfRecentAt(now)?.NeededBytes ?? 0;
+        _gate.Exit();
+        return bytes;
+    }
+
     private void Note(in Failures failure, bool isTimeout)
     {
         quota.Tree.FailuresExpireAt = failure.LastAt + LongestGapMilliseconds;

@@ -1,0 +1,20 @@
+using MemTrace.Tests.Proofs;
+using MemTrace.Tests.Support;
+
+namespace MemTrace.Tests.Measuring.Walking;
+
+/// <summary>Another process reads the graphs, because a process cannot change its collector.</summary>
+[Collection(AloneCollection.Name)]
+public sealed class SeededGraphTests
+{
+    [Theory]
+    [InlineData("DOTNET_gcServer=0", "server: False")]
+    [InlineData("DOTNET_gcServer=1", "server: True")]
+    public async Task BesideEachKindOfCollection_BytesAreThoseOfAnIdentityWalk(string variable, string collector)
+    {
+        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
+        Assert.SkipWhen(Environment.ProcessorCount == 1, "The server collector needs two processors.");
+
+        Assert.Equal([collector], await SubjectProcess.RunAsync("graphs", variable));
+    }
+}

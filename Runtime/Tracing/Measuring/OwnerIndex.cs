@@ -1,0 +1,40 @@
+using System.Runtime.CompilerServices;
+
+namespace MemTrace;
+
+/// <summary>Finds a registration by its node, owner and kind. It keeps no owner alive. Not thread-safe.</summary>
+/// <remarks>A <see cref="ConditionalWeakTable{TKey, TValue}"/> would add work for each owner to every young collection.</remarks>
+internal sealed class OwnerIndex<TValue>
+{
+    private readonly HashSet<Key> _keys = [];
+
+    public bool Contains(MemoryTrace node, object owner, WatchKind? kind) =>
+        _keys.Contains(new Key(node, kind, RuntimeHelpers.GetHashCode(owner)) { WantedOwner = owner });
+
+    public void Add(Registration<TValue> registration, object owner) =>
+        _keys.Add(
+            new Key(registration.Node, registration.Kind, RuntimeHelpers.GetHashCode(owner))
+            {
+                Registration = registration,
+            }
+        );
+
+    public void RemoveEnded() => _keys.RemoveWhere(static key => key.ReadOwner() is null);
+
+    public void TrimExcess() => _keys.TrimExcess();
+
+    // A stored key has a registration, and the key of a lookup has the wanted owner.
+    private readonly record struct Key(MemoryTrace Node, WatchKind? Kind, int OwnerHash)
+    {
+        public Registration<TValue>? Registration { get; init; }
+
+        public object? WantedOwner { get; init; }
+
+        public object? ReadOwner() => WantedOwner ?? Registration!.ReadOwner();
+
+        // The keys of collected owners may be equal. All of them are removed together.
+        public bool Equals(Key other) => Node == other.Node && Kind == other.Kind && ReadOwner() == other.ReadOwner();
+
+        public override int GetHashCode() => HashCode.Combine(Node.Number, OwnerHash);
+    }
+}

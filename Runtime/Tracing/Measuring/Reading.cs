@@ -1,0 +1,51 @@
+namespace MemTrace;
+
+/// <summary>One pass over the gauges or the watched fields of a tree. One thread runs it.</summary>
+/// <param name="registrations">Those that the tree had when it began.</param>
+/// <param name="number">A reading that begins later has a higher one.</param>
+internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long number)
+{
+    private volatile bool _isInFunction;
+
+    public Registration<TValue>[] Registrations => registrations;
+
+    /// <summary>The bytes that were still charged for owners which it has found collected.</summary>
+    public long DeadOwnerBytes { get; private set; }
+
+    /// <inheritdoc cref="Registration{TValue}.TryRead"/>
+    public bool TryCall(Registration<TValue> registration, out object? owner, out TValue? value)
+    {
+        _isInFunction = true;
+        bool hasReturned = registration.TryRead(out owner, out value);
+        _isInFunction = false;
+        if (owner is null)
+            DeadOwnerBytes = Saturating.Add(DeadOwnerBytes, registration.Bytes);
+        return hasReturned;
+    }
+
+    /// <summary>Marks all figures as incomplete if a user's function holds the reading up. Any thread may call it.</summary>
+    public void MarkIfHeldUp()
+    {
+        if (!_isInFunction)
+            return;
+
+        foreach (Registration<TValue> registration in registrations)
+            registration.MarkOverdue(number);
+    }
+
+    /// <summary>Charges one sample for each registration.</summary>
+    public void Publish(Sample[] samples)
+    {
+        // Bytes can move between registrations. Decreases come first, so they set no peak, and waiters last, so they see no false room.
+        for (int at = 0; at < samples.Length; at++)
+        {
+            if (samples[at].Bytes < registrations[at].Bytes)
+                registrations[at].Publish(samples[at], number);
+        }
+
+        for (int at = 0; at < samples.Length; at++)
+            registrations[at].Publish(samples[at], number);
+        foreach (Registration<TValue> registration in registrations)
+            registration.WakeWaiters();
+    }
+}

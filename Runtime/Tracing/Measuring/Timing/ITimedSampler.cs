@@ -1,0 +1,16 @@
+namespace MemTrace;
+
+/// <summary>What a <see cref="ReadingTimer"/> runs.</summary>
+internal interface ITimedSampler
+{
+    bool HasRegistrations { get; }
+
+    /// <summary>How much of one core the timer's readings may take.</summary>
+    int CorePercent { get; }
+
+    /// <summary>Runs a reading. One timer never runs two at once.</summary>
+    void ReadOnTimer();
+
+    /// <summary>Called on another thread, every few seconds while that reading lasts.</summary>
+    void NoteOverdue();
+}
