@@ -1,11 +1,14 @@
 using MemTrace.Benchmarks;
 
+const string OnRequest = "huge-walk";
 Dictionary<string, Action> tables = new()
 {
     ["apply"] = ApplyTable.Print,
     ["threads"] = ThreadTable.Print,
     ["pools"] = PoolTable.Print,
     ["watch"] = WatchTable.Print,
+    ["walk"] = WalkTable.Print,
+    [OnRequest] = WalkTable.PrintHuge,
 };
 if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)
 {
@@ -14,7 +17,7 @@ if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)
 }
 
 Console.WriteLine($"Each figure is the median of {Rounds.Count} rounds. A ratio is followed by its range.");
-foreach (string name in args is [] ? [.. tables.Keys] : args)
+foreach (string name in args is [] ? [.. tables.Keys.Except([OnRequest])] : args)
 {
     Console.WriteLine();
     tables[name]();

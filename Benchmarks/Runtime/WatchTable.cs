@@ -1,73 +1,64 @@
-using System.Runtime.CompilerServices;
-
 namespace MemTrace.Benchmarks;
 
-/// <summary>The processor time to register a watched field, and to read it.</summary>
+/// <summary>What a registration costs: to make it, and then in each young collection.</summary>
 internal static class WatchTable
 {
-    private const int Owners = 100_000;
-    private const int MostElements = 1_000_000;
+    private const int Owners = 200_000;
+    private const int YoungCollections = 25;
+
+    // The first is the baseline. Each returns what must stay alive for the registration to last.
+    private static readonly Dictionary<string, Func<MemoryTrace, Owner, object>> s_contenders = new()
+    {
+        ["`WeakReference`"] = (_, owner) => new WeakReference(owner),
+        ["`Watch`, with a function that captures nothing"] = (node, owner) =>
+            node.Watch(owner, static self => self.Field),
+        ["`Watch`, with a function that captures"] = (node, owner) => node.Watch(owner, _ => owner.Field),
+        ["`Watch(collection)`"] = (node, owner) => node.Watch(owner),
+    };
 
     public static void Print()
     {
-        double[][] adds = Rounds.Run<Func<Action<object>>, double>([NewWeakTable, NewTrace], create =>
-            Register(create())
+        Cost[][] rounds = Rounds.Run([.. s_contenders.Values], Measure);
+        Console.WriteLine(
+            $"| {Owners:N0} owners | Registration, ns | Against the first row | Young collection, ms | Against the first row |"
         );
-        Console.WriteLine($"Watch: a registration takes {adds.Median(round => round[1]):N0} ns.");
-        Console.WriteLine($"Against ConditionalWeakTable.Add: {adds.Ratio(round => round[1] / round[0])}\n");
-
-        int[] counts = [1000, 10_000, 100_000, MostElements];
-        Reading[][] rounds = Rounds.Run(counts, Read);
-        Console.WriteLine("| Arrays in a list | Reading, ms | Against the row above | First reading allocates, MiB |");
-        Console.WriteLine("|---:|---:|---:|---:|");
-        for (int row = 0; row < counts.Length; row++)
+        Console.WriteLine("|---|---:|---:|---:|---:|");
+        foreach ((int row, string name) in s_contenders.Keys.Index())
         {
-            string growth =
-                row == 0 ? "" : rounds.Ratio(round => round[row].Milliseconds / round[row - 1].Milliseconds);
-            double time = rounds.Median(round => round[row].Milliseconds);
-            double scratch = rounds.Median(round => round[row].ScratchBytes) / (1 << 20);
-            Console.WriteLine($"| {counts[row]:N0} | {time:F2} | {growth} | {scratch:F2} |");
+            Console.WriteLine(
+                $"| {name} | {rounds.Median(round => round[row].Registering.TotalNanoseconds) / Owners:N0} "
+                    + $"| {rounds.Ratio(round => round[row].Registering / round[0].Registering)} "
+                    + $"| {rounds.Median(round => round[row].YoungPause.TotalMilliseconds):F2} "
+                    + $"| {rounds.Ratio(round => round[row].YoungPause / round[0].YoungPause)} |"
+            );
         }
     }
 
-    private static Action<object> NewWeakTable()
+    private static Cost Measure(Func<MemoryTrace, Owner, object> register)
     {
-        ConditionalWeakTable<object, object> table = [];
-        return owner => table.Add(owner, "");
-    }
-
-    private static Action<object> NewTrace()
-    {
-        MemoryTrace node = new MemoryTrace("root").Child("field");
-        return owner => node.Watch(owner, static self => self);
-    }
-
-    private static double Register(Action<object> add)
-    {
-        object[] owners = [.. Enumerable.Range(0, Owners).Select(_ => new object())];
-
-        // The last contender's handles are freed by a finalizer.
+        // The last contender's handles are freed by finalizers.
         GC.WaitForPendingFinalizers();
+        Owner[] owners = [.. Enumerable.Range(0, Owners).Select(_ => new Owner(Field: null))];
+        MemoryTrace node = new MemoryTrace("root").Child("field");
         TimeSpan start = Environment.CpuUsage.TotalTime;
-        Array.ForEach(owners, add);
-        return (Environment.CpuUsage.TotalTime - start).TotalNanoseconds / Owners;
+        object[] registrations = Array.ConvertAll(owners, owner => register(node, owner));
+        TimeSpan registering = Environment.CpuUsage.TotalTime - start;
+
+        GC.Collect();
+        GC.Collect();
+        TimeSpan youngPause = Enumerable.Range(0, YoungCollections).Min(_ => TimeYoungCollection());
+        GC.KeepAlive((node, owners, registrations));
+        return new Cost(registering, youngPause);
     }
 
-    private static Reading Read(int count)
+    private static TimeSpan TimeYoungCollection()
     {
-        List<byte[]> items = [.. Enumerable.Range(0, count).Select(_ => new byte[64])];
-        var root = new MemoryTrace("root");
-        using IDisposable watch = root.Watch(root, _ => items);
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        root.Measure();
-        long scratch = GC.GetAllocatedBytesForCurrentThread() - before;
-
-        int repeats = MostElements / count;
-        TimeSpan start = Environment.CpuUsage.TotalTime;
-        for (int repeat = 0; repeat < repeats; repeat++)
-            root.Measure();
-        return new Reading((Environment.CpuUsage.TotalTime - start).TotalMilliseconds / repeats, scratch);
+        TimeSpan before = GC.GetTotalPauseDuration();
+        GC.Collect(0);
+        return GC.GetTotalPauseDuration() - before;
     }
 
-    private readonly record struct Reading(double Milliseconds, long ScratchBytes);
+    private sealed record Owner(object? Field);
+
+    private readonly record struct Cost(TimeSpan Registering, TimeSpan YoungPause);
 }

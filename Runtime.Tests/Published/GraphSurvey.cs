@@ -26,6 +26,9 @@ internal static class GraphSurvey
     {
         List<string> faults = [];
         int seed = 0;
+
+        // With a small generation 2, a request for a background collection gets a blocking one.
+        byte[][] ballast = [.. Enumerable.Range(0, 200).Select(_ => new byte[80_000])];
         for (int repeat = 0; repeat < seeds; repeat++)
         {
             foreach (int size in s_sizes)
@@ -38,6 +41,9 @@ internal static class GraphSurvey
             }
         }
 
+        GC.KeepAlive(ballast);
+        if (GC.GetGCMemoryInfo(GCKind.Background).Index == 0)
+            faults.Add("No background collection has run.");
         return faults;
     }
 

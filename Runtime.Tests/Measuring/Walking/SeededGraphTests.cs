@@ -15,6 +15,6 @@ public sealed class SeededGraphTests
         Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         Assert.SkipWhen(Environment.ProcessorCount == 1, "The server collector needs two processors.");
 
-        Assert.Equal([collector], await SubjectProcess.RunAsync("graphs", variable));
+        Assert.Equal([collector], await SubjectProcess.RunAsync("graphs", variable, "DOTNET_gcConcurrent=1"));
     }
 }

@@ -38,19 +38,34 @@ public sealed class VisitedSetTests
     [Fact]
     public void YoungObjects_StayInTheSet_WhileCollectionsMoveAndPromoteThem()
     {
-        Assert.Equal(VisitedSet.MaxByIdentity, OldObjects(VisitedSet.MaxByIdentity).Count(_set.Add));
+        // The collector may turn a young collection into a full one. That voids the set, and the attempt.
+        Assert.Contains(Enumerable.Range(0, 10), _ => TryFindAgainUntilPromoted());
+    }
+
+    private bool TryFindAgainUntilPromoted()
+    {
+        // A large generation 2 has room for what is promoted.
+        byte[][] ballast = [.. Enumerable.Range(0, 1000).Select(_ => new byte[80_000])];
+        object[] old = OldObjects(VisitedSet.MaxByIdentity);
+        _set.Clear();
+        Assert.Equal(old.Length, old.Count(_set.Add));
         List<object> added = [];
 
         // The collector promotes only if enough survives. It runs faster than the set may search for promoted objects.
         for (int step = 0; added.Count(AddressMarks.IsOld) < 300; step++)
         {
-            object[] young = [.. Enumerable.Range(0, 100).Select(_ => new byte[20_000])];
-            Assert.Equal(young.Length, young.Count(_set.Add));
+            object[] young = [.. Enumerable.Range(0, 100).Select(_ => new byte[10_000])];
+            int newlyAdded = young.Count(_set.Add);
             added.AddRange(young);
             GC.Collect(step % 2, GCCollectionMode.Forced, blocking: true, compacting: true);
-            Assert.Equal(0, added.Count(_set.Add));
+            int addedAgain = added.Count(_set.Add);
+            if (_set.IsStale())
+                return false;
+
+            Assert.Equal((young.Length, 0), (newlyAdded, addedAgain));
         }
 
-        Assert.False(_set.IsStale());
+        GC.KeepAlive(ballast);
+        return true;
     }
 }
