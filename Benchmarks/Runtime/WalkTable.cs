@@ -121,7 +121,9 @@ internal static class WalkTable
 
     private static long ReadLiveBytes()
     {
+        // A dropped tree is freed only after its finalizers.
         GC.Collect();
+        GC.WaitForPendingFinalizers();
         GC.Collect();
         return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
     }

@@ -138,6 +138,18 @@ public sealed class DeadOwnerTests : MeasuringTest
     }
 
     [Fact]
+    public void TreeWithoutARegistration_GetsNoSamplersAndNoCollection()
+    {
+        MemoryPressure pressure = NewPressure();
+        NewCache(pressure, blocks: 95);
+        Root.Measure();
+
+        Assert.Equal(0, CollectionsOf(pressure));
+
+        Assert.Null(Root.EnsureTree().Samplers);
+    }
+
+    [Fact]
     public void WhileOwnersStayAlive_ThePausesGrow()
     {
         MemoryPressure pressure = NewPressure();
@@ -159,14 +171,19 @@ public sealed class DeadOwnerTests : MeasuringTest
         UserCache cache = NewCache(pressure, blocks: 30);
         AddOwners(65);
         using IDisposable gauge = Root.Gauge(this, Wait);
+        Watch("watched", Block());
         try
         {
             pressure.Check();
             Assert.Equal(30 * BlockBytes, cache.EvictableBytes);
 
+            // The timer of the watched fields reads again meanwhile.
+            Timers.Running[^1].Fire();
+            Assert.Equal(BlockBytes, Root.Child("watched").TotalBytes);
+
             _now += 10_000;
             pressure.Check();
-            Assert.Equal(5 * BlockBytes, cache.EvictableBytes);
+            Assert.Equal(4 * BlockBytes, cache.EvictableBytes);
         }
         finally
         {

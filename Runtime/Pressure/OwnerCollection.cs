@@ -22,23 +22,25 @@ internal static class OwnerCollection
     private static long Run(TreeSamplers[] trees)
     {
         long before = SumDeadOwnerBytes(trees);
+        CollectBetweenReadings(Array.ConvertAll(trees, static tree => tree.Watches.Timer));
+        Array.ForEach(trees, static tree => tree.Measure());
+        return SumDeadOwnerBytes(trees) - before;
+    }
 
-        // A reading of watched fields keeps all their owners alive, so none may run beside the collection.
-        ReadingTimer[] timers = Array.ConvertAll(trees, static tree => tree.Watches.Timer);
+    // A reading of watched fields keeps all their owners alive, so none may run beside the collection.
+    private static void CollectBetweenReadings(ReadingTimer[] timers)
+    {
         Array.ForEach(timers, static timer => timer.Suspend());
         try
         {
             WaitUntil(() => !Array.Exists(timers, static timer => timer.IsReading));
             if (!TryCollect())
                 TryCollect();
-            Array.ForEach(trees, static tree => tree.Measure());
         }
         finally
         {
             Array.ForEach(timers, static timer => timer.Resume());
         }
-
-        return SumDeadOwnerBytes(trees) - before;
     }
 
     // Returns false if the collection that has ended was already running. It may have marked the owners before they died.

@@ -32,8 +32,10 @@ internal sealed class OwnerIndex<TValue>
 
         public object? ReadOwner() => WantedOwner ?? Registration!.ReadOwner();
 
-        // The keys of collected owners may be equal. All of them are removed together.
-        public bool Equals(Key other) => Node == other.Node && Kind == other.Kind && ReadOwner() == other.ReadOwner();
+        public bool Equals(Key other) =>
+            Registration is not null && other.Registration is not null
+                ? Registration == other.Registration
+                : Node == other.Node && Kind == other.Kind && ReadOwner() == other.ReadOwner();
 
         public override int GetHashCode() => HashCode.Combine(Node.Number, OwnerHash);
     }

@@ -41,6 +41,21 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
+    /// <summary>Whether watched bytes count toward limits at one of the nodes. It allocates nothing.</summary>
+    public bool HasLimitingNode()
+    {
+        lock (_lock)
+        {
+            foreach (MemoryTrace node in _nodes)
+            {
+                if (node.IsLimitingWatchedBytes)
+                    return true;
+            }
+
+            return false;
+        }
+    }
+
     public void Add(Registration<TValue> registration)
     {
         lock (_lock)

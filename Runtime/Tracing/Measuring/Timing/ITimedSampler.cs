@@ -5,7 +5,7 @@ internal interface ITimedSampler
 {
     bool HasRegistrations { get; }
 
-    /// <summary>How much of one core the timer's readings may take.</summary>
+    /// <summary>How much of one core the timer's readings may take. It must not throw, even on a full heap.</summary>
     int CorePercent { get; }
 
     /// <summary>Runs a reading. One timer never runs two at once.</summary>
