@@ -12,7 +12,7 @@ if (args is ["out-of-memory"])
 if (args is ["graphs"])
 {
     Console.WriteLine($"server: {GCSettings.IsServerGC}");
-    GraphSurvey.Run(seeds: 2).ForEach(Console.WriteLine);
+    GraphSurvey.Run(seeds: 1).ForEach(Console.WriteLine);
     return;
 }
 

@@ -84,7 +84,7 @@ public sealed class LeakReportTests
     /// <summary>A finaliser would keep what it belongs to alive for a collection more, and cost each copy. These two free handles, and no copy has one.</summary>
     [Fact]
     public void OnlyTheSweeperOfPools_AndTheSamplersOfATree_HaveAFinaliser() =>
-        Assert.Equal([typeof(RentalSweeper), typeof(Sampler<>)], typeof(EntryCache).Assembly.GetTypes().Where(type => type.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) is not null).Select(type => type.DeclaringType ?? type).OrderBy(type => type.Name));
+        Assert.Equal([typeof(RegistrationList<>), typeof(RentalSweeper)], typeof(EntryCache).Assembly.GetTypes().Where(type => type.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) is not null).Select(type => type.DeclaringType ?? type).OrderBy(type => type.Name));
 
     [Fact]
     public void ReportedCopy_OfADisposedCache_IsListedUntilItIsReleased()
