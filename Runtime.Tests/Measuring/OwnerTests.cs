@@ -35,6 +35,16 @@ public sealed class OwnerTests : MeasuringTest
     }
 
     [Fact]
+    public void CountedCache_HidesNoWatchedCollection_UnlessThatIsItsStorage()
+    {
+        object[] outbox = Root.Child("outbox").Watch(new object[] { Block(), Block() });
+        object[] storage = Root.Child("storage").Watch(new object[] { outbox, new object[] { outbox[0] } });
+        Watch("cache", storage, WatchKind.CountedCache);
+
+        Assert.Equal([PairBytes + BlockBytes, 0], Measure("outbox", "storage"));
+    }
+
+    [Fact]
     public void Cache_HasAnOwnersValue_IfItAlsoKeepsThatItself()
     {
         Job[] jobs = [new(null, Block()), new(null, Block())];

@@ -94,10 +94,11 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
         // While nothing dies, the highest figure stays, so that a queue which fills and drains does not look new each time.
         Dictionary<MemoryTrace, long> liveBytes = [];
         foreach (MeasuredLimit limit in limits.Read(rejectedBytes: 0))
-            liveBytes[limit.Node] = Math.Max(
-                limit.MeasuredBytes,
-                hasHelped ? 0 : _liveBytes.GetValueOrDefault(limit.Node)
-            );
+        {
+            long earlier = hasHelped ? 0 : _liveBytes.GetValueOrDefault(limit.Node);
+            liveBytes[limit.Node] = Math.Max(limit.MeasuredBytes, earlier);
+        }
+
         _liveBytes = liveBytes;
     }
 

@@ -12,14 +12,17 @@ internal sealed record MeasuredLimit(MemoryTrace Node, MemoryUsage Usage, long M
     /// <summary>So many bytes are worth a collection, even if they cannot end the pressure.</summary>
     public long WorthwhileBytes => Usage.LimitBytes / WorthwhileFraction;
 
+    // No collection helps a request that is larger than the limit.
+    private long MissingBytes =>
+        NeededBytes <= Usage.LimitBytes ? Saturating.Add(Usage.UsedBytes - Usage.LimitBytes, NeededBytes) : 0;
+
     /// <summary>Whether the limit is near or holds up a request, and the measured bytes are a reason for that.</summary>
     /// <remarks>A cache passes the marks before every eviction. A small gauge beside it must not cause a collection each time.</remarks>
     public bool IsStrained(MemoryPressureOptions options) =>
-        Explains(Usage.UsedBytes - (long)(options.NearHighMark * Usage.LimitBytes) + 1)
-        || Explains(Usage.UsedBytes - (long)(options.HighMark * Usage.LimitBytes) + 1)
-        || (
-            NeededBytes <= Usage.LimitBytes && Explains(Saturating.Add(Usage.UsedBytes - Usage.LimitBytes, NeededBytes))
-        );
+        Explains(ExcessOver(options.NearHighMark)) || Explains(ExcessOver(options.HighMark)) || Explains(MissingBytes);
+
+    // Usage must fall below a mark to leave its level.
+    private long ExcessOver(double mark) => Saturating.Add(Usage.UsedBytes - (long)(mark * Usage.LimitBytes), 1);
 
     private bool Explains(long excessBytes) =>
         excessBytes > 0 && MeasuredBytes >= Math.Min(excessBytes, WorthwhileBytes);

@@ -57,7 +57,8 @@ internal sealed class FieldWalk(VisitedSet visited, OwnerTable owners, TypeTable
             return;
 
         ref readonly TypeTable.Entry type = ref types.Of(value);
-        if (type.Layout is { } layout && value != type.SoleOwner && visited.Add(value))
+        bool isBoundary = value == type.SoleOwner || (type.HasLaterCollections && owners.IsLaterField(value, value));
+        if (!isBoundary && type.Layout is { } layout && visited.Add(value))
             Enter(value, layout, type.HasOwners);
     }
 

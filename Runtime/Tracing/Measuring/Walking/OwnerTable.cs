@@ -15,6 +15,7 @@ internal sealed class OwnerTable
 
     // Only those that an earlier kind could reach. A walk meets the fields of its own kind as claimed.
     private readonly HashSet<WatchedField> _laterFields = new(new SameReferences());
+    private readonly HashSet<Type> _laterCollectionTypes = [];
 
     public void AddRange(WatchedField[] fields)
     {
@@ -22,16 +23,8 @@ internal sealed class OwnerTable
         bool hasCache = Array.Exists(fields, static field => field.Kind == WatchKind.Cache);
         foreach (WatchedField field in fields)
         {
-            // A collection that is watched by itself has no owner around it.
-            if (field.Owner is not { } owner || owner == field.Value)
+            if (field.Owner is not { } owner)
                 continue;
-
-            ref object? sole = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                _soleOwners,
-                owner.GetType(),
-                out bool isKnown
-            );
-            sole = !isKnown || sole == owner ? owner : null;
 
             bool followsAnotherKind = field.Kind switch
             {
@@ -41,13 +34,22 @@ internal sealed class OwnerTable
             };
             if (followsAnotherKind)
                 _laterFields.Add(field);
+
+            // A collection that is watched by itself has no owner around it.
+            if (owner != field.Value)
+                AddOwner(owner);
+            else if (followsAnotherKind)
+                _laterCollectionTypes.Add(owner.GetType());
         }
     }
 
     /// <summary>Whether a class has owners. If it has only one, this returns that too.</summary>
     public bool HasOwners(Type type, out object? soleOwner) => _soleOwners.TryGetValue(type, out soleOwner);
 
-    /// <summary>Whether this reference is a watched field that may not be claimed yet.</summary>
+    /// <summary>Whether an object of this class is watched by itself, and may not be claimed yet.</summary>
+    public bool HasLaterCollections(Type type) => _laterCollectionTypes.Contains(type);
+
+    /// <summary>Whether this reference is a watched field that may not be claimed yet. A collection is its own owner.</summary>
     public bool IsLaterField(object owner, object value) =>
         _laterFields.Count > 0 && _laterFields.Contains(new WatchedField(owner, value, default));
 
@@ -55,6 +57,17 @@ internal sealed class OwnerTable
     {
         _soleOwners.Clear();
         _laterFields.Clear();
+        _laterCollectionTypes.Clear();
+    }
+
+    private void AddOwner(object owner)
+    {
+        ref object? sole = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _soleOwners,
+            owner.GetType(),
+            out bool isKnown
+        );
+        sole = !isKnown || sole == owner ? owner : null;
     }
 
     private sealed class SameReferences : IEqualityComparer<WatchedField>

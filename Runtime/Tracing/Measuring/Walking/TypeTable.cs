@@ -45,12 +45,25 @@ internal sealed class TypeTable(OwnerTable owners)
         TypeLayout? layout = s_layouts.GetValue(type, static type =>
             IsStop(type) ? null : new TypeLayout(type, mayCompile: true)
         );
-        return new Entry(type, layout, owners.HasOwners(type, out object? soleOwner), soleOwner);
+        return new Entry(
+            type,
+            layout,
+            owners.HasOwners(type, out object? soleOwner),
+            soleOwner,
+            owners.HasLaterCollections(type)
+        );
     }
 
     /// <param name="Type">The type.</param>
     /// <param name="Layout">Null if walks stop at its objects.</param>
     /// <param name="HasOwners">Whether one of its objects owns a watched field.</param>
     /// <param name="SoleOwner">That object, if there is only one.</param>
-    public readonly record struct Entry(Type Type, TypeLayout? Layout, bool HasOwners, object? SoleOwner);
+    /// <param name="HasLaterCollections">Whether one of its objects is watched by itself, and may not be claimed yet.</param>
+    public readonly record struct Entry(
+        Type Type,
+        TypeLayout? Layout,
+        bool HasOwners,
+        object? SoleOwner,
+        bool HasLaterCollections
+    );
 }
