@@ -203,7 +203,7 @@ internal static class CollectionChanges
     /// <summary>Whether an empty collection takes the place of another. A field without an initializer may have had none.</summary>
     private static bool IsSwap(Fault fault, ISymbol store, AssignmentExpressionSyntax assignment) =>
         assignment.Right is not LiteralExpressionSyntax
-        && StoreUses.IsNewAndEmpty(fault, assignment.Right)
+        && StoreValues.IsNewAndEmpty(fault, assignment.Right)
         && store.Locations.Any(declared =>
             fault.NodeAt(declared)
                 is VariableDeclaratorSyntax

@@ -34,7 +34,7 @@ internal static class EqualElements
     {
         if (compared.IsUnmanagedType)
             return false;
-        var creations = StoreUses.CreationsOf(fault, store);
+        var creations = StoreValues.Of(fault, store);
         var comparers = creations
             .SelectMany(code =>
                 ElementEquality.ComparersOf(fault.Source.Model.GetOperation(code, fault.CancellationToken))

@@ -7,7 +7,6 @@ using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Collections;
@@ -29,7 +28,7 @@ internal static class StoreUses
             return $"another part of the partial class may change '{store.Name}'. Count it by hand.";
         if (fault.NodeAt(store.Locations[0]) is not { } declaration || !fault.Type.Contains(declaration))
             return $"another class declares '{store.Name}'. Change it only through methods of that class.";
-        if (LibraryAttributeOf(store) is { } attribute)
+        if (StoreValues.LibraryAttributeOf(store) is { } attribute)
             return $"[{attribute}] may give '{store.Name}' other values than the class does. Count it by hand.";
         if (!store.IsStatic && fault.Source.Unconstructed.CauseFor(store.ContainingType) is { } cause)
             return $"'{store.ContainingType.Name}' {cause}, so '{store.Name}' can start with elements that were never counted. Count it by hand.";
@@ -38,7 +37,7 @@ internal static class StoreUses
         var startsEmpty = declaration
             .ChildNodes()
             .OfType<EqualsValueClauseSyntax>()
-            .All(first => IsNewAndEmpty(fault, first.Value));
+            .All(first => StoreValues.IsNewAndEmpty(fault, first.Value));
         if (!startsEmpty)
             return $"'{store.Name}' may start with elements, or drop some by itself. Count it by hand.";
 
@@ -73,22 +72,6 @@ internal static class StoreUses
                 )
             );
 
-    /// <summary>The values that a field starts with, or is assigned.</summary>
-    public static List<ExpressionSyntax> CreationsOf(Fault fault, ISymbol store) =>
-        [
-            .. fault
-                .NodeAt(store.Locations[0])
-                ?.ChildNodes()
-                .OfType<EqualsValueClauseSyntax>()
-                .Select(first => first.Value)
-                ?? [],
-            .. Expressions
-                .UsesOf(fault, store)
-                .Where(Expressions.IsWritten)
-                .Select(use => (use.Parent as AssignmentExpressionSyntax)?.Right)
-                .OfType<ExpressionSyntax>(),
-        ];
-
     /// <summary>The row for a use of a method or a property of a known collection, or null.</summary>
     public static CollectionOperation? OperationAt(ExpressionSyntax use, ISymbol member) =>
         (
@@ -96,34 +79,6 @@ internal static class StoreUses
                 ? (Expressions.IsWritten(use) ? property.SetMethod : null) ?? property.GetMethod
                 : member as IMethodSymbol
         )?.KnownOperation();
-
-    /// <summary>A serializer or a container sets such a member by reflection, and <c>[ThreadStatic]</c> gives each thread its own.</summary>
-    public static string? LibraryAttributeOf(ISymbol store) =>
-        store
-            .ContainingType.GetMembers()
-            .Where(member => SymbolFacts.Same((member as IFieldSymbol)?.AssociatedSymbol ?? member, store))
-            .SelectMany(member => member.GetAttributes())
-            .Select(attribute => attribute.AttributeClass)
-            .FirstOrDefault(type => type is not null && !OnlyInformsTools(type))
-            ?.Name.Replace(nameof(Attribute), "");
-
-    private static bool OnlyInformsTools(INamedTypeSymbol attribute) =>
-        attribute.ContainingNamespace.ToDisplayString()
-            is nameof(MemTrace)
-                or "System.Diagnostics"
-                or "System.Diagnostics.CodeAnalysis"
-                or "System.Runtime.CompilerServices";
-
-    /// <summary>The table has the rows of the field's type. A set refuses what a list takes, and a class of the program may do anything.</summary>
-    private static bool ActsAsDeclared(Fault fault, BaseObjectCreationExpressionSyntax creation)
-    {
-        var info = fault.Source.Model.GetTypeInfo(creation, fault.CancellationToken);
-        return info is { Type: { } created, ConvertedType: { } declared }
-            && (created.IsKnownCollection() || PlainSizes.Has(created))
-            && created.IsSet() == declared.IsSet()
-            && CollectionChanges.IsConcurrent(created) == CollectionChanges.IsConcurrent(declared)
-            && (created is not INamedTypeSymbol { Arity: 2 } || declared is INamedTypeSymbol { Arity: 2 });
-    }
 
     /// <summary>Whether a variable takes the collection right before the field gets a new one.</summary>
     private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
@@ -136,41 +91,7 @@ internal static class StoreUses
     private static bool IsInitialization(Fault fault, ExpressionSyntax use) =>
         use.Parent is AssignmentExpressionSyntax assignment
         && Bodies.Around(use) is ConstructorDeclarationSyntax
-        && IsNewAndEmpty(fault, assignment.Right);
-
-    public static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) =>
-        value switch
-        {
-            CollectionExpressionSyntax list => list.Elements.Count == 0,
-            LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression)
-                || literal.Token.ValueText.Length == 0,
-            BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } creation => ActsAsDeclared(
-                fault,
-                creation
-            )
-                && list.Arguments.All(argument =>
-                    fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
-                ),
-            _ => fault.SymbolOf(value) is { } member
-                && member.IsLibrary()
-                && (member.Name == "Empty" || (member.ContainingType.Name == "Channel" && !MayDrop(fault, value))),
-        };
-
-    /// <summary>A channel drops elements by itself if its options say so. Options that are made elsewhere may.</summary>
-    private static bool MayDrop(Fault fault, ExpressionSyntax channel) =>
-        channel
-            .DescendantNodes()
-            .Any(node =>
-                node switch
-                {
-                    ArgumentSyntax { Expression: not BaseObjectCreationExpressionSyntax } argument => fault
-                        .TypeOf(argument.Expression)
-                        ?.Name == "BoundedChannelOptions",
-                    AssignmentExpressionSyntax option => fault.SymbolOf(option.Left)?.Name == "FullMode"
-                        && fault.SymbolOf(option.Right)?.Name != "Wait",
-                    _ => false,
-                }
-            );
+        && StoreValues.IsNewAndEmpty(fault, assignment.Right);
 
     public static bool OnlyReads(Fault fault, ExpressionSyntax use) =>
         use.Parent switch

@@ -42,7 +42,7 @@ internal static class BatchCount
         // The collection holds exactly what was counted if each copy goes straight into it, and nothing else changes it.
         var holdsWhatWasCounted =
             CopyScope.From(fault, place).FirstOrDefault() == insertion.Parent
-            && StoreUses.IsNewAndEmpty(fault, first)
+            && StoreValues.IsNewAndEmpty(fault, first)
             && Expressions.UsesOf(fault, batch).All(use => insertion.Contains(use) || StoreUses.OnlyReads(fault, use));
         if (!holdsWhatWasCounted)
             return null;

@@ -40,7 +40,7 @@ internal static class CopyScope
     public static IEnumerable<string> SizesOfBuilders(Fault fault) =>
         (
             from name in fault.Acquisition.DescendantNodes().OfType<IdentifierNameSyntax>()
-            where Expressions.ValueOf(fault, name) is { } first && StoreUses.IsNewAndEmpty(fault, first)
+            where Expressions.ValueOf(fault, name) is { } first && StoreValues.IsNewAndEmpty(fault, first)
             let builder = (ILocalSymbol)fault.SymbolOf(name)!
             let uses = Expressions.UsesOf(fault, builder).ToList()
             where PlainSizes.Has(builder.Type) && PlainSizes.CanChange(builder.Type)

@@ -43,7 +43,7 @@ internal sealed class FieldValues
             (slot.IsReadOnly || field.DeclaredAccessibility == Accessibility.Private)
             && slot.Type!.IsReferenceType
             && !assigned.Contains(null)
-            && StoreUses.LibraryAttributeOf(field) is null;
+            && StoreValues.LibraryAttributeOf(field) is null;
     }
 
     /// <summary>The initializer, and what the constructors assign.</summary>

@@ -21,70 +21,78 @@ internal static class WatchEdit
     {
         var edit = new SourceEdit(source);
         var own = edit.At(declaration);
-        if (
-            own.Source.Model.GetDeclaredSymbol(declaration)
-            is not ((IFieldSymbol or IPropertySymbol { GetMethod: not null }) and var field)
-        )
+        var field = own.Source.Model.GetDeclaredSymbol(declaration);
+        if (field is not (IFieldSymbol or IPropertySymbol { GetMethod: not null }))
             return Refuse(edit, "only a field or a property can be watched. Store the value in a field.");
-        if (
-            field is IPropertySymbol property
-            && (!property.IsAutomatic() || property.IsVirtual || !property.CanBeReferencedByName)
-        )
+        if (field is IPropertySymbol property && HasGetterCode(property))
             return Refuse(edit, "a timer would run the code of a getter. Store the value in a field.");
-
         if (WatchLimits.Of(field, own.Source.Unconstructed) is { } limit)
             return Refuse(edit, $"{limit}, so a watch can miss its bytes. Count them by hand.");
 
         var values = new FieldValues(own.Source, field, declaration);
         if (values.IsSharedCollection)
             return values.AreNeverNull
-                ? WatchValues()
+                ? WatchValues(field, values, edit, kind)
                 : Refuse(
                     edit,
                     $"'{field.Name}' is given a collection that may be null. Watch that collection where it is created."
                 );
 
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
-            owner + TraceNode.NameOf(field) + KindIn(file)
+            owner + TraceNode.NameOf(field) + KindArgument(field, file, kind)
         );
-        if (registration.ObstacleIn(edit) is not { } obstacle)
-        {
-            registration.AddToConstructors(edit, declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!);
-            return edit.IsPossible || edit.Flaw is not null
-                ? edit
-                : Refuse(edit, "a comment of a constructor or of 'Dispose' would be lost. Give that member a block.");
-        }
+        if (registration.ObstacleIn(edit) is { } obstacle)
+            return WithoutOwner(field, values, obstacle, edit, kind);
 
-        if (RegistrationEnd.IsDue(field))
-            return Refuse(
-                edit,
-                $"{obstacle}, so 'Dispose' could not end the watch. Write an ordinary class with an ordinary constructor."
-            );
-        return values is { IsOnlyInitialized: true, AreNeverNull: true }
-            ? WatchValues()
-            : Refuse(
-                edit,
-                $"{obstacle}, and '{field.Name}' does not keep one object from its initializer. Make it a read-only collection."
-            );
-
-        SourceEdit WatchValues()
-        {
-            foreach (var value in values.All)
-                WatchValue(field, value, edit.At(value), KindIn(edit.At(value)));
-            return edit;
-        }
-
-        string KindIn(SourceEdit file)
-        {
-            var part = field.ContainingType.Locations.First(place => place.SourceTree == file.Source.Root.SyntaxTree);
-            return kind is null ? "" : $", {TraceNode.NameOfType("WatchKind", file, part.SourceSpan.Start)}.{kind}";
-        }
+        registration.AddToConstructors(edit, declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!);
+        return edit.IsPossible || edit.Flaw is not null
+            ? edit
+            : Refuse(edit, "a comment of a constructor or of 'Dispose' would be lost. Give that member a block.");
     }
 
     public static SourceEdit Refuse(SourceEdit edit, string reason)
     {
         edit.Flaw = reason;
         return edit;
+    }
+
+    /// <summary>A virtual property, or one that only its interface can name, is read through a call that an override may take.</summary>
+    private static bool HasGetterCode(IPropertySymbol property) =>
+        !property.IsAutomatic() || property.IsVirtual || !property.CanBeReferencedByName;
+
+    /// <summary>Watches the initializer, because <paramref name="obstacle"/> leaves no constructor that could register the owner.</summary>
+    private static SourceEdit WithoutOwner(
+        ISymbol field,
+        FieldValues values,
+        string obstacle,
+        SourceEdit edit,
+        string? kind
+    )
+    {
+        if (RegistrationEnd.IsDue(field))
+            return Refuse(
+                edit,
+                $"{obstacle}, so 'Dispose' could not end the watch. Write an ordinary class with an ordinary constructor."
+            );
+        return values is { IsOnlyInitialized: true, AreNeverNull: true }
+            ? WatchValues(field, values, edit, kind)
+            : Refuse(
+                edit,
+                $"{obstacle}, and '{field.Name}' does not keep one object from its initializer. Make it a read-only collection."
+            );
+    }
+
+    private static SourceEdit WatchValues(ISymbol field, FieldValues values, SourceEdit edit, string? kind)
+    {
+        foreach (var value in values.All)
+            WatchValue(field, value, edit.At(value), KindArgument(field, edit.At(value), kind));
+        return edit;
+    }
+
+    private static string KindArgument(ISymbol field, SourceEdit file, string? kind)
+    {
+        var part = field.ContainingType.Locations.First(place => place.SourceTree == file.Source.Root.SyntaxTree);
+        return kind is null ? "" : $", {TraceNode.NameOfType("WatchKind", file, part.SourceSpan.Start)}.{kind}";
     }
 
     /// <summary>Only the parameters of the constructor are in scope, because a field that has a trace may get it later.</summary>

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
@@ -34,11 +35,9 @@ internal static class ProbeRemovals
     {
         if (element is null or ITypeParameterSymbol || ByteHolders.IsOne(element) || PlainTypes.IsScalar(element))
             return false;
-        var creations =
-            from field in collection.ContainingType.GetMembers().OfType<IFieldSymbol>()
-            where SymbolFacts.Same(field.AssociatedSymbol ?? field, collection)
-            from value in context.Fields.AssignedValues(field)
-            select MemberOperations.In(value, context).FirstOrDefault();
+        var creations = ((collection as IPropertySymbol)?.BackingField ?? collection) is IFieldSymbol field
+            ? context.Fields.AssignedValues(field).Select(value => MemberOperations.In(value, context).FirstOrDefault())
+            : [];
         return ElementEquality.IsWritten(element)
             || ElementEquality.IsSorted(collection.HeldType())
             || creations

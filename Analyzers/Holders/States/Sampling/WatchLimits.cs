@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
@@ -20,13 +21,7 @@ internal static class WatchLimits
     }
 
     private static bool HasValuePerFlow(ISymbol field) =>
-        field
-            .ContainingType.GetMembers()
-            .OfType<IFieldSymbol>()
-            .Any(stored =>
-                SymbolFacts.Same(stored.AssociatedSymbol ?? stored, field)
-                && stored.HasAttribute(nameof(ThreadStaticAttribute))
-            )
+        ((field as IPropertySymbol)?.BackingField ?? field).HasAttribute(nameof(ThreadStaticAttribute))
         || AccessSlot.TypeOf(field) is { } type
             && type.SelfAndBases().Any(part => IsSystem(part) && ModelTable.Shipped.HasTag("ambient", part.Name, "*"));
 }
