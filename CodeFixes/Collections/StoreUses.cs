@@ -1,9 +1,7 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Models;
 using MemTrace.CodeFixes.Copies;
-using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using Microsoft.CodeAnalysis;

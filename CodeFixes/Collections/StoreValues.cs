@@ -1,7 +1,5 @@
-using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
