@@ -1,9 +1,9 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Counters.Members;
@@ -35,9 +35,11 @@ internal static class ProbeRemovals
     {
         if (element is null or ITypeParameterSymbol || ByteHolders.IsOne(element) || PlainTypes.IsScalar(element))
             return false;
-        var creations = ((collection as IPropertySymbol)?.BackingField ?? collection) is IFieldSymbol field
-            ? context.Fields.AssignedValues(field).Select(value => MemberOperations.In(value, context).FirstOrDefault())
-            : [];
+        var creations = context
+            .Fields.AssignedValues(collection)
+            .Prepend(FieldTable.InitializerOf(collection))
+            .OfType<ExpressionSyntax>()
+            .Select(value => MemberOperations.In(value, context).FirstOrDefault());
         return ElementEquality.IsWritten(element)
             || ElementEquality.IsSorted(collection.HeldType())
             || creations

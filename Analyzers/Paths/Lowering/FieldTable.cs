@@ -218,7 +218,7 @@ internal sealed class FieldTable(LoweringContext context)
         return member is not IPropertySymbol { SetMethod: not null } && (isWrittenOut || isSharedValue);
     }
 
-    private static ExpressionSyntax? InitializerOf(ISymbol member) =>
+    public static ExpressionSyntax? InitializerOf(ISymbol member) =>
         member
             .OriginalDefinition.DeclaringSyntaxReferences.FirstOrDefault()
             ?.GetSyntax()
