@@ -1,6 +1,4 @@
-using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.Loader;
 using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
@@ -47,20 +45,11 @@ public sealed class WeakCallTests : MeasuringTest
     [InlineData(nameof(Plugin.WatchCollection))]
     [InlineData(nameof(Plugin.GaugeLibraryTypeByLambda))]
     [InlineData(nameof(Plugin.GaugeLibraryTypeByMethod))]
-    public void Registration_KeepsNoPluginLoaded(string method)
-    {
-        WeakReference context = RunAndUnload(method);
-        Assert.NotEqual(0, Root.TotalBytes);
-
-        for (int collections = 0; context.IsAlive && collections < 20; collections++)
-        {
-            GC.Collect();
-            GC.WaitForPendingFinalizers();
-        }
-
-        Assert.False(context.IsAlive);
-        Assert.Equal([0], Measure("a"));
-    }
+    public async Task Registration_KeepsNoPluginLoaded(string method) =>
+        Assert.Equal(
+            ["counted: True", "loaded: False", "bytes left: 0"],
+            await SubjectProcess.RunAsync("plugin", $"MEMTRACE_PLUGIN_METHOD={method}")
+        );
 
     private static long One(Owner owner) => 1;
 
@@ -71,17 +60,6 @@ public sealed class WeakCallTests : MeasuringTest
         Root.Child("a").Gauge(owner, functionOf(owner));
         Root.Measure();
         GC.KeepAlive(owner);
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private WeakReference RunAndUnload(string method)
-    {
-        var context = new AssemblyLoadContext("plugin", isCollectible: true);
-        Assembly assembly = context.LoadFromAssemblyPath(SubjectProcess.AssemblyPath);
-        assembly.GetType(typeof(Plugin).FullName!)!.GetMethod(method)!.Invoke(null, [Root.Child("a")]);
-        Root.Measure();
-        context.Unload();
-        return new WeakReference(context, trackResurrection: true);
     }
 
     private sealed class Owner

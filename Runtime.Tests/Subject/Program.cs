@@ -16,6 +16,12 @@ if (args is ["graphs"])
     return;
 }
 
+if (args is ["plugin"])
+{
+    PluginRun.Print(Environment.GetEnvironmentVariable("MEMTRACE_PLUGIN_METHOD")!);
+    return;
+}
+
 // Builds caches, says what their nodes count, and stands still until the input ends, so that somebody can look at the heap.
 var root = new MemoryTrace("store");
 HeldCopies[] held =
