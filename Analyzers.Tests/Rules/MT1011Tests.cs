@@ -151,6 +151,27 @@ class Pages
         );
 
     [Fact]
+    public Task EntriesThatWaitToBeInserted_AreNotCachedYet() =>
+        CheckAsync(
+            """
+class Pages
+{
+    private readonly Dictionary<string, Page> _pages = [];
+    private readonly Queue<Page> _proposed = []; // MT1011
+    private readonly Queue<Page> _received = []; // MT1011
+    private readonly List<Page> _dirty = [];
+    [LendsMemory] public Page Get(string key) => _pages[key];
+    public void Propose(string key, byte[] data) => _proposed.Enqueue(new(key, data));
+    public void Reject() => _proposed.Dequeue();
+    public void Receive(Page page) => _received.Enqueue(page);
+    public void Accept() { var next = _received.Dequeue(); _pages[next.Key] = next; }
+    public void MarkDirty(Page page) => _dirty.Add(page);
+    public void Evict(string key) { _pages.Remove(key, out var old); _dirty.Remove(old!); }
+}
+"""
+        );
+
+    [Fact]
     public Task StorageOfASecondTier_NeedsItsOwnCount() =>
         CheckAsync(
             """

@@ -18,6 +18,13 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        // The holder analysis has found this one, and has no exact path that would show an edit to be safe.
+        if (fault.Property(FindingProperties.Lender) is not null)
+        {
+            fault.Refuse("the paths of this amount are not followed exactly. Move the subtraction into a 'finally' block");
+            return [];
+        }
+
         // What is kept is released later, by whoever keeps it.
         if (fault.IsKept)
             return StoredCount.Proposals(fault).Append(Ownership.Proposal(fault));

@@ -27,7 +27,13 @@ using global::System;
 /// The result is a borrow: it gives access to bytes that are counted for the receiver. The caller may read a borrow and
 /// pass it to calls. To keep the bytes, the caller needs a reported copy.
 /// </summary>
-[AttributeUsage(AttributeTargets.Method | AttributeTargets.Property | AttributeTargets.Parameter)]
+/// <remarks>
+/// On the field that stores a cache's entries, whatever is read from the field is a borrow. Use that for a cache that
+/// only fills the buffer of its caller.
+/// </remarks>
+[AttributeUsage(
+    AttributeTargets.Method | AttributeTargets.Property | AttributeTargets.Parameter | AttributeTargets.Field
+)]
 internal sealed class LendsMemoryAttribute : Attribute
 {
     /// <summary>

@@ -17,6 +17,7 @@ internal sealed record ExcuseProgram(string Excuse, char Sign, string Members)
         """
         public interface IResult;
         public static class Results { public static IResult Bytes(byte[] body) => null!; }
+        public class FrameEncoder { public void Write(byte[] data) { } public byte[] Encode(int version) => []; }
         public static class Hashes { public static byte[] Digest(byte[] data) => []; }
         """
     );

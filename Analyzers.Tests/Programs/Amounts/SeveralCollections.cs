@@ -793,3 +793,39 @@ namespace ElementOfTwoMirrors_IsResized.Correct
         }
     }
 }
+
+namespace TableRepeatsTheSizeOfEachEntry.Correct
+{
+    class Slot
+    {
+        public long Size;
+    }
+
+    class Thumbnails
+    {
+        readonly Dictionary<int, Slot> _slots = [];
+        readonly Dictionary<int, long> _sizes = [];
+
+        [CountsMemory]
+        long _bytes;
+
+        public void Reserve(int id) => _slots.TryAdd(id, new Slot());
+
+        public void Fill(int id, byte[] image)
+        {
+            if (!_slots.TryGetValue(id, out var slot) || slot.Size != 0)
+                return;
+            slot.Size = image.Length;
+            _bytes += slot.Size;
+            _sizes[id] = slot.Size;
+        }
+
+        public void Remove(int id)
+        {
+            if (!_slots.Remove(id, out var slot))
+                return;
+            _bytes -= slot.Size;
+            _sizes.Remove(id);
+        }
+    }
+}

@@ -536,3 +536,68 @@ namespace ElementOfAnyClassIsDropped.Faulty
         public void Drop() => _items.Dequeue(); // MT2008
     }
 }
+
+namespace StreamHasAdvancedByTheClearedBytes.Correct
+{
+    class Batch(Stream file)
+    {
+        readonly List<byte[]> _rows = [];
+
+        [CountsMemory]
+        long _bytes;
+
+        public void Add(byte[] row)
+        {
+            _rows.Add(row);
+            _bytes += row.Length;
+        }
+
+        public void Write()
+        {
+            var before = file.Length;
+            foreach (var row in _rows)
+                file.Write(row);
+            _rows.Clear();
+            _bytes -= file.Length - before; // MT5001
+        }
+    }
+}
+
+namespace ElementWithoutBytesWasSubtractedEarlier.Correct
+{
+    class Run
+    {
+        public byte[]? Rows;
+        public int Size;
+    }
+
+    class Sorter
+    {
+        readonly Queue<Run> _runs = new();
+
+        [CountsMemory]
+        long _bytes;
+
+        public void Add(byte[] rows)
+        {
+            _runs.Enqueue(new Run { Rows = rows, Size = rows.Length });
+            _bytes += rows.Length;
+        }
+
+        public void SpillOldest()
+        {
+            var run = _runs.Peek();
+            if (run.Rows is null)
+                return;
+            run.Rows = null;
+            _bytes -= run.Size;
+        }
+
+        public void Drop()
+        {
+            var run = _runs.Dequeue(); // MT5001
+            if (run.Rows is not null)
+                _bytes -= run.Size;
+        }
+    }
+}

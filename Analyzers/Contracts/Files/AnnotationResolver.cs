@@ -218,7 +218,7 @@ internal sealed class AnnotationResolver
                 or
                 (IPropertySymbol, Tracks or Owns or Bytes or Shares or Lends or Counts)
                 or
-                (IFieldSymbol, Owns or Bytes or Counts)
+                (IFieldSymbol, Owns or Bytes or Lends or Counts)
                 or
                 (INamedTypeSymbol, Tracks);
 }

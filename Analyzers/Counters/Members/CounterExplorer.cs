@@ -70,9 +70,10 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
         bool hasFreeKeys
     )
     {
+        var replacements = NodeReplacements.In(method, model.Users.Collections.Values, context);
         var options = OptionsFor(method, model.Users, isPartial, hasFreeKeys) with
         {
-            IsSliced = model.Users.Nestings is [],
+            IsSliced = model.Users.Nestings is [] && replacements is [],
         };
         var needsDetail = false;
         var (found, effort) = Run(options);
@@ -109,6 +110,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             )
             {
                 Slots = model.Users.Slots,
+                Nodes = new(replacements),
             };
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
             HasMatchedRemoval |= check.SubtractsRemovals;

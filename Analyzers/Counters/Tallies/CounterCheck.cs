@@ -63,6 +63,8 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <inheritdoc cref="CounterScope.Slots"/>
     public List<Field> Slots { get; init; } = [];
 
+    public LinkedNodes Nodes { get; init; } = new([]);
+
     public List<Mismatch> Mismatches =>
         [
             .. _mismatches
@@ -95,6 +97,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     {
         var state = path.State;
         base.OnElement(path, change);
+        Nodes.Note(state, change);
 
         // A constructor that assigns a collection replaces none.
         if (change.Kind == ChangeKind.Cleared && role == MemberRole.Constructor)
@@ -140,6 +143,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var (state, scope, callee) = (path.State, path.Explorer.Options.Counter!, call.Callee);
         _mayExplainZero |= scope.IsInvolved(callee);
         FreeSizes.NoteCall(state, call);
+        Nodes.Note(path, call);
         if (call.ResultType?.Has(TypeTraits.ByteHolder) == true && scope.Recodes(call))
             _wrongSizes.NoteRecoding(call);
         if (!callee.Has(CalleeTraits.Pure) && call.Arguments.Any(argument => IsChangeable(path, argument)))
@@ -305,15 +309,16 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var state = path.State;
         if (IsChangeable(path, store.Holder))
             state.Tally = state.Tally.With(TallyFlags.HasUnseenChange);
-        foreach (
-            var (collection, _, entry) in state
-                .Tally.Keys.Where(known => known.Entry is not null && store.Old is not null)
-                .GroupBy(known => known.Entry, (_, same) => same.First())
-        )
+        var entries = state
+            .Tally.Keys.Where(known => known.Entry is not null && store.Old is not null)
+            .Select(known => (known.Collection, Entry: known.Entry!))
+            .Concat(Nodes.ReplacedBy(path, store))
+            .GroupBy(known => known.Entry, (_, same) => same.First());
+        foreach (var (collection, entry) in entries)
         {
-            var after = SizesOf(path, collection, entry!);
+            var after = SizesOf(path, collection, entry);
             state.Set(store.Holder, store.Field!, store.Old);
-            var shrinkage = SizesOf(path, collection, entry!).Zip(after, (before, now) => before.Minus(now)).ToList();
+            var shrinkage = SizesOf(path, collection, entry).Zip(after, (before, now) => before.Minus(now)).ToList();
             state.Set(store.Holder, store.Field!, store.New);
             if (shrinkage.Find(amount => !amount.Equals(Value.Zero)) is not { } known)
                 continue;

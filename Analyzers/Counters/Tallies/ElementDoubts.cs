@@ -17,6 +17,7 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
         FailsTestOfUpdates() ? Remedy.SplitCollection.For("the size of the element is counted only if it passes a test")
         : MayBeOfOtherClass() ? Remedy.ShareSize.For("the size of the element depends on its class")
         : MayBeMissing() ? Remedy.LookUpKey.For("a null value may only mean that its key is missing")
+        : MayBeSubtractedAlready() ? Remedy.ChangeBoth.For("the element may have been subtracted when it lost its bytes")
         : null;
 
     /// <summary>
@@ -28,6 +29,17 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
         && _element is Symbol
         && path.State.IsNull(_element)
         && !CountedChanges.Exists(other => other.Sizes.Exists(size => size.Reads.HasFlag(EntryParts.Key)));
+
+    /// <summary><c>block.Data = null; _bytes -= block.Length;</c> in another member leaves an element in place that is no longer counted.</summary>
+    private bool MayBeSubtractedAlready() =>
+        change.Kind == ChangeKind.Removed
+        && path.State[_element]
+            .Fields.Any(part =>
+                part.Field is { Member: not null, Kind: FieldKind.Mutable, Type: { } type }
+                && type.Has(TypeTraits.ByteBuffer)
+                && path.State.IsNull(part.Value)
+                && !path.Explorer.Options.Counter!.IsSetting(part.Field)
+            );
 
     /// <summary>Every update is under a test that this element has failed, such as <c>if (!item.IsPinned)</c>.</summary>
     private bool FailsTestOfUpdates()

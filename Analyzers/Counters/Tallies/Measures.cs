@@ -87,7 +87,7 @@ internal static class Measures
         foreach (var sample in samples)
         {
             var together = groups.FindAll(group =>
-                sample.Changes.Exists(change => HasOwnSize(change) && group.Contains(change.Collection))
+                sample.Changes.Exists(change => (HasOwnSize(change) || IsInTableOfSizes(change)) && group.Contains(change.Collection))
             );
             groups =
                 together.Count < 2
@@ -97,6 +97,10 @@ internal static class Measures
 
         return groups;
     }
+
+    /// <summary>A table of sizes may repeat a number of the entries. A removal from both then subtracts only that of the entry.</summary>
+    private static bool IsInTableOfSizes(SampledChange change) =>
+        change.Collection.IsDictionary && change.Collection.ValueType?.Has(TypeTraits.Number) == true;
 
     /// <summary>The plainest insertion decides. The last criterion only makes the choice independent of the order of the members.</summary>
     private static List<SizeFormula> SizesOf(Field collection, List<SizeSample> samples)

@@ -41,6 +41,10 @@ internal static class CallContracts
             _ => project.ChecksLibraryCaches && LibraryCaches.IsSource(method, port),
         };
 
+    /// <summary>Whether a member is a field from which a cache lends. A field of an entry only gives access to the entry's bytes.</summary>
+    public static bool IsAnnotatedStorage(this SourceProject project, ISymbol member) =>
+        member is IFieldSymbol && project.ContractOf(member).Lends && project.Contracts!.IsOfCache(member);
+
     public static bool IsFromSource(this Node value) =>
         value.ResultOf is var (call, port) && call.Caller.Project.IsSource(call.Method, port);
 

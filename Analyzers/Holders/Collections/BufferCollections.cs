@@ -72,7 +72,34 @@ internal sealed class BufferCollections
     private bool Links(AccessSlot storage, AccessSlot place) =>
         storage != place
         && (!_caches.Storage.Contains(place) || _counts.Of(storage) is not null)
-        && LosesEntriesWith(storage.Field!.ContainingType, place);
+        && LosesEntriesWith(storage.Field!.ContainingType, place)
+        && !IsBacklog(place, storage);
+
+    /// <summary>A member that never uses the storage inserts new entries, so these are not cached yet.</summary>
+    private bool IsBacklog(AccessSlot place, AccessSlot storage) =>
+        place.IsBeside(storage)
+        && !_caches.Storage.Contains(place)
+        && _graph
+            .UsesOf(place, EdgeKind.Load)
+            .SelectMany(read => read.To.Insertions())
+            .Any(entry =>
+                entry.Function is { IsConstructor: false, IsLambda: false } inserter
+                && !inserter.Symbol.IsPrivateCode()
+                && !inserter.Symbol.DeclaringSyntaxReferences.Any(code =>
+                    _graph.Footprint.Reaches(code.GetSyntax(), storage.Field!)
+                )
+                && (IsNew(entry) || FeedsStorage(place, storage))
+            );
+
+    private static bool IsNew(Node entry) =>
+        Graphs
+            .Closure([entry], value => value.In.Where(edge => edge.PassesObject).Select(edge => edge.From))
+            .Exists(value => value is { Allocation: Allocation.New, Shape.Kind: ShapeKind.Object });
+
+    private bool FeedsStorage(AccessSlot place, AccessSlot storage) =>
+        Graphs
+            .Closure(_graph.ValuesOf(storage), value => value.In.Where(edge => edge.PassesObject).Select(edge => edge.From))
+            .Exists(value => value.In.Exists(edge => edge.Kind == EdgeKind.Load && edge.Slot == place));
 
     /// <summary>A collection of entries only links them if their cache can take one out. Otherwise it keeps them after their eviction.</summary>
     private bool LosesEntriesWith(INamedTypeSymbol cache, AccessSlot place) =>

@@ -22,7 +22,7 @@ internal static class CacheStorage
 
     /// <summary>The fields that some lenders return from, and that have no watch. Each says whether its cache counts itself.</summary>
     public static List<(ISymbol Field, bool IsCounted)> UnwatchedOf(
-        IReadOnlyList<IMethodSymbol> lenders,
+        IReadOnlyList<ISymbol> lenders,
         FlowGraph graph
     )
     {
@@ -44,8 +44,8 @@ internal static class CacheStorage
             select (slot.Field!, isMeasured || HasCounter(slot.Field!.ContainingType)),
         ];
 
-        IEnumerable<LenderBody> BodiesOf(IMethodSymbol lender) =>
-            caches.Bodies.Where(body => SymbolFacts.Same(body.Source.Method, lender));
+        IEnumerable<LenderBody> BodiesOf(ISymbol lender) =>
+            caches.Bodies.Where(body => SymbolFacts.Same(body.Source.Member, lender));
 
         bool HasCounter(INamedTypeSymbol cache) =>
             cache.GetMembers().Any(member => graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);

@@ -14,6 +14,9 @@ internal sealed class Point(int block)
     /// <summary>Where an exception goes. Null if the operation is not expected to throw, or is in no <c>try</c> block.</summary>
     public Point? Handler { get; init; }
 
+    /// <summary>If an exception is dispatched here, the starts of the <c>catch</c> blocks that may take it.</summary>
+    public Point[] Catches { get; init; } = [];
+
     /// <summary>An <c>await</c> throws after it has waited. Any other operation that throws has had no effect.</summary>
     public bool IsAwait { get; init; }
 

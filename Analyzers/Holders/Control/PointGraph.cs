@@ -176,7 +176,7 @@ internal sealed class PointGraph
                 return Through(statement.NestedRegions[1], outer, after);
 
             var catches = statement.NestedRegions.Skip(1).Select(clause => StartOf(clause.FirstBlockOrdinal, after));
-            return new(region.LastBlockOrdinal + 1) { Next = [.. catches, outer] };
+            return new(region.LastBlockOrdinal + 1) { Next = [.. catches, outer], Catches = [.. catches] };
         });
     }
 

@@ -33,9 +33,12 @@ internal sealed class HolderRelocation(Dictionary<SyntaxTree, BodyEdits> edits, 
             Verdict = store.Verdict with
             {
                 Evidence = store.Verdict.Evidence is { } evidence ? Move(evidence) : null,
+                OpenCount = store.Verdict.OpenCount is var (addition, skip)
+                    ? new(Move(addition), skip is null ? null : Move(skip))
+                    : null,
                 Counter = store.Verdict.Counter is { } counter ? Move(ContractReader.DefinitionOf(counter)) : null,
             },
-            Source = (IMethodSymbol)Move(store.Source),
+            Source = Move(store.Source),
             Steps = [.. store.Steps.Select(step => step with { Syntax = Move(step.Syntax) })],
             Statements = Move(store.Statements),
             StatementsOfCopy = Move(store.StatementsOfCopy),

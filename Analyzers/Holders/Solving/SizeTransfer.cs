@@ -24,7 +24,7 @@ internal static class SizeTransfer
             Acquisition = payload.Acquisition,
             Buffer = payload.Buffer,
             ReadFrom = isReservation ? null : SlotOfNumber(edge, payload),
-            IsPossible = ReadsContent(edge) || IsLeftToImplementations(edge, payload),
+            IsPossible = ReadsContent(edge) || IgnoresElements(edge) || IsLeftToImplementations(edge, payload),
         };
     }
 
@@ -63,6 +63,15 @@ internal static class SizeTransfer
         && !reader.IsLibrary()
         && !IsAnnotatedSize(reader, measure)
         && !(payload is { Path: null, Entry: { } entry } && entry.MayBe(reader.ContainingType));
+
+    /// <summary><c>pages.Sum(page => 1)</c>: the result is made of what the lambda returns, and the lambda reads no element.</summary>
+    private static bool IgnoresElements(Edge measure) =>
+        measure.From.Shape.Kind == ShapeKind.Container
+        && measure.To.ResultOf is var (call, _)
+        && call.Arguments.Any(argument =>
+            argument?.Lambda is { Symbol.MethodKind: MethodKind.LambdaMethod } selector
+            && selector.Symbol.Parameters.All(element => selector.Code.Definitions.ReadsOf(element) is [])
+        );
 
     private static bool IsAnnotatedSize(ISymbol member, Edge use) =>
         use.Function.Project.ContractOf(member) is { Bytes: not null } or { Counts: true };

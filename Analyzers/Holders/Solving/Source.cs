@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
 
-/// <summary>A member that returns cached bytes at a port. One of a library cache neither lends nor tracks.</summary>
-internal sealed record Source(IMethodSymbol Method, int Port, bool Lends, bool Tracks)
+/// <summary>A method that returns cached bytes at a port, or a field that stores them. One of a library cache neither lends nor tracks.</summary>
+internal sealed record Source(ISymbol Member, int Port, bool Lends, bool Tracks)
 {
     /// <summary>Only its holders that can grow are checked.</summary>
     public bool IsGrowingOnly { get; init; }
@@ -12,9 +12,18 @@ internal sealed record Source(IMethodSymbol Method, int Port, bool Lends, bool T
     public bool IsAnnotated => Lends || Tracks;
 
     /// <summary>The class or interface of its cache.</summary>
-    public ITypeSymbol Cache => Method.IsExtensionMethod ? Method.Parameters[0].Type : Method.ContainingType;
+    public ITypeSymbol Cache =>
+        Member is IMethodSymbol { IsExtensionMethod: true } extension
+            ? extension.Parameters[0].Type
+            : Member.ContainingType;
 
-    public ITypeSymbol Result => Port == 0 ? Method.ReturnType : Method.Parameters[Port - 1].Type;
+    /// <summary>The annotated storage. Null for a method.</summary>
+    public AccessSlot? Field => Member is IFieldSymbol ? AccessSlot.Of(Member) : null;
+
+    public ITypeSymbol Result =>
+        Member is not IMethodSymbol method ? Field!.Type!
+        : Port == 0 ? method.ReturnType
+        : method.Parameters[Port - 1].Type;
 
     /// <summary>The payload that the declared type of its result shows.</summary>
     public IEnumerable<PayloadFact> PayloadIn(ShapeTable shapes) =>

@@ -23,10 +23,10 @@ internal static class LenderNotes
     {
         var graph = found.NewGraph(default);
         return from source in Sources.In(graph)
-            where source.Lends && !KnownAssemblies.IsRuntime(source.Method.ContainingAssembly.Name)
+            where source.Lends && !KnownAssemblies.IsRuntime(source.Member.ContainingAssembly.Name)
             where !source.PayloadIn(graph.Shapes).Any()
             let result = source.Result.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)
-            select $"'{MemberWords.Of(source.Method)}' lends '{result}', which has no buffer or string, so its holders are not followed. Annotate the member that returns the bytes.";
+            select $"'{MemberWords.Of(source.Member)}' lends '{result}', which has no buffer or string, so its holders are not followed. Annotate the member that returns the bytes.";
     }
 
     private static IEnumerable<string> AtLimits(IEnumerable<string> names)

@@ -101,7 +101,7 @@ internal static class MapBuilder
                 PlaceOf(cache),
                 [
                     .. members
-                        .Select(member => (member.AssociatedSymbol ?? member).Name)
+                        .Select(member => ((member as IMethodSymbol)?.AssociatedSymbol ?? member).Name)
                         .Distinct()
                         .Order(StringComparer.Ordinal),
                 ],
@@ -113,14 +113,17 @@ internal static class MapBuilder
     }
 
     /// <summary>These are shown even without a holder. An implementation is shown as its annotated interface.</summary>
-    private static IEnumerable<IMethodSymbol> OwnSources(LinkedProjects linked) =>
+    private static IEnumerable<ISymbol> OwnSources(LinkedProjects linked) =>
         from project in linked.Projects
         from member in project.Contracts?.Members ?? []
         let method = member as IMethodSymbol ?? (member as IPropertySymbol)?.GetMethod
-        where method is not null && !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name)
-        where PlaceOf(member) is not null && project.SourcePorts(method).Any()
-        where !BaseMembers.Of(method).OfType<IMethodSymbol>().SelectMany(project.SourcePorts).Any()
-        select method;
+        where PlaceOf(member) is not null && !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name)
+        where method is null ? project.IsAnnotatedStorage(member) : IsFirstSource(method, project)
+        select method ?? member;
+
+    private static bool IsFirstSource(IMethodSymbol method, SourceProject project) =>
+        project.SourcePorts(method).Any()
+        && !BaseMembers.Of(method).OfType<IMethodSymbol>().SelectMany(project.SourcePorts).Any();
 
     private static IEnumerable<MapCounter> CountersOf(LinkedProjects linked) =>
         (
@@ -132,8 +135,8 @@ internal static class MapBuilder
             .Distinct()
             .OrderBy(counter => counter.Name, StringComparer.Ordinal);
 
-    private static ISymbol CacheOf(IMethodSymbol source) =>
-        (source.IsExtensionMethod ? source.Parameters[0].Type : source.ContainingType).OriginalDefinition;
+    private static ISymbol CacheOf(ISymbol source) =>
+        (source is IMethodSymbol { IsExtensionMethod: true } extension ? extension.Parameters[0].Type : source.ContainingType).OriginalDefinition;
 
     private static SourceRange? PlaceOf(ISymbol symbol) => symbol.Locations.Select(SourceRange.Of).FirstOrDefault();
 }

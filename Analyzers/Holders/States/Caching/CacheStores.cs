@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
@@ -7,6 +8,7 @@ namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Finds the stores whose bytes stay a part of a cache.</summary>
 internal sealed class CacheStores(
+    FlowGraph graph,
     Caches caches,
     Tiers tiers,
     StoreIndex stores,
@@ -34,13 +36,33 @@ internal sealed class CacheStores(
         );
         var isInsertion = chain.Payload.IsCopy || (entersStorage && !movesWithinTier);
         return stores.SiblingsOf(chain).Prepend(chain).Any(IsCountedInTier)
-            || (!isInsertion && _hasCount.GetOrCompute(tier, _ => stores.Foreign.Any(IsCountedInTier)));
+            || (!isInsertion && !BringsOtherEntries(chain, tier) && _hasCount.GetOrCompute(tier, _ => stores.Foreign.Any(IsCountedInTier)));
 
         bool IsCountedInTier(Chain store) =>
             stores.Foreign.Contains(store)
             && SymbolFacts.Same(tiers.CacheOf(store), tier)
             && coverage.CountOf(store) is not null;
     }
+
+    /// <summary><c>_size += page.Length;</c> in the code of a second tier that stores the bytes.</summary>
+    public SyntaxNode? PossibleCounterOf(Chain chain) =>
+        stores.Foreign.Contains(chain) && tiers.CacheOf(chain) is { } tier && tiers.IsFilledByCaller(tier, chain)
+            ? (
+                from code in chain.Functions.Where(code => caches.IsPartOf(tier, code.Symbol.ContainingType))
+                from access in code.FieldAccesses
+                where access.Key.Type is { } type && graph.Shapes.Of(type).Kind == ShapeKind.Number
+                where SymbolFacts.Same(caches.CacheOf(access.Key), tier) && !access.Key.IsReadOnly
+                select access.Value[0].Syntax
+            ).FirstOrDefault()
+            : null;
+
+    /// <summary><c>_toAudit.Enqueue(far.Get(id));</c>: the entry goes into a collection of the tier, and not into its counted storage.</summary>
+    private bool BringsOtherEntries(Chain chain, INamedTypeSymbol tier) =>
+        chain is { Start: SourceScope { Storage: null } }
+        && chain.Links[0].Step.Node.ResultOf is var (call, _)
+        && !caches.IsPartOf(tier, call.ReceiverType)
+        && caches.StorageBeside(chain.Arrival) is [_, ..]
+        && !stores.SiblingsOf(chain).Any(sibling => caches.Storage.Contains(sibling.Arrival.Field!));
 
     /// <summary>Whether a field of a cache loses an entry when the storage does.</summary>
     private bool EndsWithEntry(Chain chain)

@@ -77,6 +77,20 @@ internal sealed class StorageExits(
         && SymbolFacts.Same(caches.CacheOf(list), CacheAtStartOf(chain))
         && removals.IsEverEmptied(list);
 
+    /// <summary><c>cache.Removed += page => _index.Remove(page.Id);</c>: a handler that gets the cache's entries removes from the holder.</summary>
+    public SyntaxNode? RemovalByEvent(Chain chain)
+    {
+        if (chain.Arrival.Field is not { } index || chain.Payload.IsCopy || chain.Start is not SourceScope start)
+            return null;
+        return (
+            from handler in graph.HandlersOf(start.Storage is null ? start.Source.Cache : CacheAtStartOf(chain))
+            where !chain.Functions.Contains(handler)
+            from code in handler.Calls.SelectMany(graph.Dispatch.TargetsOf).Select(graph.FunctionOf).Prepend(handler)
+            from removal in removals.In(code, index)
+            select removal
+        ).FirstOrDefault();
+    }
+
     /// <summary>Whether an entry gets to code outside of its cache as a result, or as the argument of an event or a callback.</summary>
     private bool Leaves(Chain chain)
     {
@@ -90,7 +104,12 @@ internal sealed class StorageExits(
                 call.Step.Edge?.Kind == EdgeKind.Invoke && IsIn(cache, call) && !IsIn(cache, next)
             )
             .Contains(true);
-        return !IsIn(cache, chain.Store) && (isReturned || isPassed);
+
+        // Whatever is read from an annotated field is lent, also if the cache copies it into the buffer of its caller.
+        var isFilledIn =
+            ((SourceScope)chain.Start).Source.Field is not null
+            && chain.Links.Any(link => link is { Call: not null, Step.CalleeExit: null, Step.Payload.Write: not null } && !IsIn(cache, link));
+        return !IsIn(cache, chain.Store) && (isReturned || isPassed || isFilledIn);
     }
 
     private INamedTypeSymbol CacheAtStartOf(Chain chain) => caches.CacheOf(((SourceScope)chain.Start).Storage!)!;

@@ -17,8 +17,9 @@ internal sealed class StorageReads(FlowGraph graph, Solver solver, Caches caches
         var starts =
             from stored in caches.Storage
             where caches.IsInCache(stored.Key)
-            from lender in stored.Where(caches.IsLenderInSight).Take(1)
-            where PayloadIn(stored.Key, lender.Source).Any(fact => IsInCollection(stored.Key, fact))
+            from lender in stored.Where(caches.IsLenderInSight).OrderBy(body => body.Source.Field is null).Take(1)
+            let isAnnotated = lender.Source.Field is not null
+            where isAnnotated || PayloadIn(stored.Key, lender.Source).Any(fact => IsInCollection(stored.Key, fact))
             from field in LinksBeside(stored.Key).Prepend(stored.Key)
             group lender.Source by field;
         foreach (var lenders in starts.ToList())
@@ -31,6 +32,15 @@ internal sealed class StorageReads(FlowGraph graph, Solver solver, Caches caches
             foreach (var fact in inCollections is [] ? payload : inCollections)
                 solver.StartAtReads(scope, lenders.Key, fact);
         }
+    }
+
+    /// <summary>Starts a flow at an entry on its way into the storage. It is wanted only in one other collection.</summary>
+    public void StartAtInsertion(AccessSlot storage, AccessSlot side, Node entry)
+    {
+        var lender = caches.Storage[storage].First(caches.IsLenderInSight).Source;
+        var scope = new SourceScope(lender) { Storage = storage, OnlyHolder = side };
+        foreach (var fact in solver.Types.In(entry.Shape, new() { Acquisition = new(entry.Syntax, entry.Function) }))
+            solver.Start(scope, entry, fact);
     }
 
     /// <summary>A lender also returns from its loader or its file. A single buffer in those is no entry.</summary>

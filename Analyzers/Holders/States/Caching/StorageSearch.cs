@@ -13,10 +13,12 @@ internal sealed class StorageSearch(FlowGraph graph)
 
     /// <summary>One for each implementation of the source.</summary>
     public IEnumerable<LenderBody> BodiesOf(Source source) =>
-        from result in ResultsOf(
-            graph.Dispatch.ImplementationsOf(source.Method, source.Method.ContainingType),
-            source.Port
-        )
+        source.Member is IMethodSymbol method
+            ? BodiesOf(source, method)
+            : [new(source, source.Member.ContainingType, Loads: [], Forwarded: [])];
+
+    private IEnumerable<LenderBody> BodiesOf(Source source, IMethodSymbol method) =>
+        from result in ResultsOf(graph.Dispatch.ImplementationsOf(method, method.ContainingType), source.Port)
         let origins = Graphs.Closure([result], Before)
 
         select new LenderBody(
@@ -86,5 +88,7 @@ internal sealed class StorageSearch(FlowGraph graph)
 internal sealed record LenderBody(Source Source, INamedTypeSymbol Class, List<Edge> Loads, List<FlowCall> Forwarded)
 {
     public IEnumerable<AccessSlot> Fields =>
-        Loads.Select(load => load.Slot!).Where(slot => slot.Field is not null).Distinct();
+        Source.Field is { } annotated
+            ? [annotated]
+            : Loads.Select(load => load.Slot!).Where(slot => slot.Field is not null).Distinct();
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
@@ -13,6 +14,7 @@ namespace MemTrace.Analyzers.Holders.States;
 internal sealed class Tiers(FlowGraph graph, Caches caches)
 {
     private readonly Dictionary<ITypeSymbol, List<ITypeSymbol>> _below = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ITypeSymbol, bool> _counts = new(SymbolEqualityComparer.Default);
 
     /// <summary>Whether a store that looks like an insertion into a cache is one into a second tier, or into no cache at all.</summary>
     /// <param name="history">The chains from a source to the store.</param>
@@ -29,7 +31,7 @@ internal sealed class Tiers(FlowGraph graph, Caches caches)
             var isPutBack =
                 isOwn && (isPut || history[0].StartsAtStorage) && !history.Exists(chain => chain.Payload.IsCopy);
             var isFetched = !isOwn && !isPut;
-            return !isPutBack && (isFetched || Forwards(cache));
+            return !isPutBack && (isFetched || Forwards(cache) || IsUncountedSecondCache(cache, origin));
         }
 
         // The write does not go through a cache. The field may be that of a loader, or of another object of the same class.
@@ -39,12 +41,33 @@ internal sealed class Tiers(FlowGraph graph, Caches caches)
             IsPutInto(lender, store) || (!store.Payload.IsCopy && caches.IsPartOf(lender, origin));
     }
 
+    /// <summary><c>favorites.Put(id, covers.Get(id))</c>: the bytes of another cache are not cached again if nothing counts them there.</summary>
+    private bool IsUncountedSecondCache(INamedTypeSymbol cache, ITypeSymbol origin) =>
+        !caches.IsPartOf(cache, origin) && !graph.Shapes.Of(cache).MayBe(origin) && !_counts.GetOrCompute(cache, _ => Counts(cache));
+
+    /// <summary>Whether a class has a counter, a trace or a budget, itself or in an object that it refers to.</summary>
+    private bool Counts(INamedTypeSymbol cache) =>
+        graph.CanCount
+        && Graphs
+            .Closure([graph.Shapes.Of(cache)], PartsOf)
+            .SelectMany(part => part.Type.GetMembers())
+            .Any(member => graph.Shapes.ProjectOf(cache)?.ContractOf(member) is { Counts: true } or { Reports: true });
+
+    private IEnumerable<ValueShape> PartsOf(ValueShape owner) =>
+        from type in owner.Kind == ShapeKind.Object ? owner.Type.SelfAndBases().Where(graph.Shapes.HasSource) : []
+        from held in type.GetMembers().OfType<IFieldSymbol>().Select(field => field.Type).Append(type)
+        from content in graph.Shapes.Of(held.OriginalDefinition).Contents().Concat(graph.Shapes.Of(held).Contents())
+        select graph.Shapes.Of(content.Shape.Type.OriginalDefinition);
+
     /// <summary>The innermost cache whose fields a store goes through.</summary>
     public INamedTypeSymbol? CacheOf(Chain store) =>
         store.Payload.Write!.Place!.Slots.Select(caches.CacheOf).LastOrDefault(cache => cache is not null);
 
     /// <summary>Whether a lender returns from a field, and that lender's class gets nothing from another cache.</summary>
     public bool IsOfFirstTier(AccessSlot storage) => caches.Storage[storage].Any(body => !Forwards(body.Class));
+
+    /// <summary>Whether a class is a second tier only because other code puts bytes into it.</summary>
+    public bool IsFilledByCaller(ITypeSymbol cache, Chain store) => !Forwards(cache) && IsPutInto(cache, store);
 
     public bool Forwards(ITypeSymbol cache) => Below(cache) is not [];
 

@@ -50,6 +50,10 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
                 : claims.HasFurtherCopy(count, chain) ? CountGap.FurtherCopy
                 : null;
 
+        // The only addition beside an insertion into a cache is for its storage.
+        if (chain.Start is SourceScope { OnlyHolder: not null })
+            return CountGap.OtherHolder;
+
         // Only the holder's own task can have a count that ends, or one that is inside it.
         if (count.Kind != CountKind.Lasting || CountTiming.IsInsideTask(count.Syntax, chain))
             return null;

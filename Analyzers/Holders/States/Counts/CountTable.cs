@@ -116,12 +116,18 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 HelperCalls(function).Where(call => SinksBehind(call, SinkKind.Add).Any()).Select(call => call.Syntax)
             );
 
-    public bool Subtracts(FlowFunction function) => _subtracts.GetOrCompute(function, HasSubtraction);
+    public bool Subtracts(FlowFunction function) =>
+        _subtracts.GetOrCompute(function, _ => SubtractionsIn(function).Any());
 
-    private bool HasSubtraction(FlowFunction function) =>
-        function.SinksOf(SinkKind.Subtract).Any()
-        || function.SinksOf(SinkKind.Dispose).Any(MayEndReservation)
-        || HelperCalls(function).Any(call => SinksBehind(call, SinkKind.Subtract).Any());
+    /// <summary>The code of a function that subtracts any amount, itself or in a helper.</summary>
+    public IEnumerable<SyntaxNode> SubtractionsIn(FlowFunction function) =>
+        function
+            .SinksOf(SinkKind.Subtract)
+            .Concat(function.SinksOf(SinkKind.Dispose).Where(MayEndReservation))
+            .Select(subtraction => subtraction.Sink!.Syntax)
+            .Concat(
+                HelperCalls(function).Where(call => SinksBehind(call, SinkKind.Subtract).Any()).Select(call => call.Syntax)
+            );
 
     private static bool AddsNumber(Node addition) =>
         addition.In.TrueForAll(amount => amount.From.Shape.Kind == ShapeKind.Number);

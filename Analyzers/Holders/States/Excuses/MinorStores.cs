@@ -28,6 +28,7 @@ internal sealed class MinorStores(
         IsPlainAwait(wait)
         && stores
             .SiblingsOf(wait)
+            .Where(HasCountOrFinding)
             .Any(store =>
                 StandsForAwaits(store)
                 || !wait.Arrival.Step.IsInAwaitedTask
@@ -39,7 +40,7 @@ internal sealed class MinorStores(
 
     /// <summary><c>_ = Task.Run(() => _queue.Enqueue(copy));</c>: the field gets the finding.</summary>
     public bool IsTaskThatStores(Chain chain) =>
-        chain.Arrival.Kind == HolderKind.Task && stores.HasSiblingInside(chain) && !CountTiming.IsScheduled(chain);
+        chain.Arrival.Kind == HolderKind.Task && stores.SiblingsInside(chain).Any(HasCountOrFinding) && !CountTiming.IsScheduled(chain);
 
     public bool HasInnerHolder(Chain chain) =>
         (chain.Arrival.Kind is HolderKind.Field or HolderKind.Task || IsPlainAwait(chain))
@@ -69,6 +70,10 @@ internal sealed class MinorStores(
             && !stores.MayReuseBuffer(chain);
         return chain.Payload.IsInFixedBuffer && !pilesUp;
     }
+
+    /// <summary>A field that is minor itself can stand for no other holder. Otherwise one more uncounted store would end a finding.</summary>
+    private bool HasCountOrFinding(Chain store) =>
+        !passed.HasPayloadAtStart(store) || !passed.IsUncounted(store.Arrival.Field!) || CannotGrow(store) is null;
 
     private bool OnlyBorrows(Chain chain) => !chain.Payload.IsCopy && IsPlainAwait(chain) && !SendsBorrow(chain);
 

@@ -82,7 +82,7 @@ internal static class Interpreter
             OpCode.DefaultItem => Fields.Default(state, (first as Symbol)?.Type?.Element),
             OpCode.Unknown => Symbol.Unknown(path.DoubtHere(instruction.Get<Reason>()), type),
             OpCode.Add => Arithmetic.Add(path, first, second),
-            OpCode.Subtract => Arithmetic.Bounded(path, first.Minus(second)),
+            OpCode.Subtract => Arithmetic.Subtract(path, first, second),
             OpCode.Multiply => Arithmetic.Multiply(path, first, second),
             OpCode.Apply => Arithmetic.Apply(path, instruction.Get<string>(), path.Arguments(), type),
             OpCode.Equal or OpCode.Less => Value.Of(path.Compare(first, second)),

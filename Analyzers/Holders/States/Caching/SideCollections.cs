@@ -1,0 +1,116 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Judges what a cache keeps beside its storage: copies of its own, and further collections of its entries.</summary>
+/// <remarks>
+/// The cache's count of an entry ends at its eviction. So such a collection is a part of the cache only if no eviction leaves an entry
+/// in it. Otherwise it is an ordinary holder, as the apply queue of a Raft log is.
+/// </remarks>
+internal sealed class SideCollections(
+    FlowGraph graph,
+    Caches caches,
+    StoreIndex stores,
+    Removals removals,
+    CountTable counts,
+    FieldCounts fields
+)
+{
+    private readonly Dictionary<AccessSlot, Standing> _standings = [];
+
+    /// <summary>Whether the cache's count may end, or never begins, while the holder has the bytes.</summary>
+    public bool NeedsOwnCount(Chain chain) =>
+        HasBuffers(chain) && !ComesFromOtherHolder(chain) && (IsOwnCopy(chain) || StandingOf(chain).MayOutlive);
+
+    /// <summary>
+    /// <c>_entries.Add(index, entry); _toApply.Enqueue(entry);</c>: the values that go into the storage, and into a collection that may
+    /// outlive it and has no count. No read of the storage leads to that collection.
+    /// </summary>
+    public IEnumerable<(AccessSlot Storage, AccessSlot Side, Node Entry)> SharedInsertions() =>
+        from storage in caches.Storage.Select(stored => stored.Key)
+        where caches.IsStorage(storage) && caches.IsCollection(storage)
+        from side in storage.Field!.ContainingType.GetMembers().OfType<IFieldSymbol>().Select(AccessSlot.Of)
+        where graph.Shapes.Has(graph.Shapes.Of(side.Type!), ShapeKind.Bytes) && caches.StorageBeside(side).Contains(storage)
+        where StandingOf(side) is { MayOutlive: true, OuterSubtraction: null } && !fields.IsEmptiedAtSubtraction(side)
+        from entry in ObjectsIn(side).Intersect(ObjectsIn(storage))
+        where !entry.In.Exists(edge => edge.PassesObject) && counts.AdditionsIn(entry.Function).Count() <= 1
+        select (storage, side, entry);
+
+    /// <summary><c>trace.Subtract(log.TakeNext().Length)</c>: the users of the cache may keep the count of the holder.</summary>
+    public SyntaxNode? OuterSubtractionOf(Chain chain) => NeedsOwnCount(chain) ? StandingOf(chain).OuterSubtraction : null;
+
+    /// <summary>The code that may keep evictions away from the entries in the holder. Null if there is none, or if they need none.</summary>
+    public SyntaxNode? GuardOf(Chain chain)
+    {
+        // _bytes -= old.Length; _withdrawn[id] = old; no guard protects an entry that is subtracted on its way in.
+        var isSubtractedAlready = IsLookupTable(chain.Arrival.Field) && fields.MayEnd(chain);
+        return NeedsOwnCount(chain) && !isSubtractedAlready ? StandingOf(chain).Guard : null;
+    }
+
+    /// <summary>Whether the holder is no free list: it has a new copy, an entry that is still cached, or one that is looked up later.</summary>
+    public bool IsKeptForItsContent(Chain chain) =>
+        NeedsOwnCount(chain) && (IsOwnCopy(chain) || !LeavesStorage(chain) || IsLookupTable(chain.Arrival.Field));
+
+    private List<Node> ObjectsIn(AccessSlot collection) =>
+        Graphs.Closure(graph.UsesOf(collection, EdgeKind.Load).SelectMany(read => read.To.Insertions()), value =>
+            value.In.Where(edge => edge.PassesObject).Select(edge => edge.From)
+        );
+
+    private bool LeavesStorage(Chain chain) =>
+        fields.MayEnd(chain)
+        || caches.StorageBeside(chain.Arrival).Exists(storage => chain.Functions.Any(code => removals.Removes(code, storage)));
+
+    /// <summary>A dictionary of lists may have free buffers by their size.</summary>
+    private bool IsLookupTable(AccessSlot? holder) =>
+        holder?.Type is { } type
+        && ValueShape.IsDictionary(type)
+        && graph.Shapes.Of(type).Parts is [{ Parts: [_, { HasCollection: false }] }];
+
+    /// <summary>Where strings are the payload, most of them are keys and names.</summary>
+    private bool HasBuffers(Chain chain) =>
+        chain.Links[0].Step.Payload is var start
+        && (start.Content == Content.Bytes || (start.Entry is { } entry && graph.Shapes.Has(entry, ShapeKind.Bytes)));
+
+    /// <summary>A collection that is a holder starts a second flow, which knows its count. That one judges the next holder.</summary>
+    private bool ComesFromOtherHolder(Chain chain) =>
+        chain.Start is SourceScope { Storage: { } origin } && StandingOf(origin).MayOutlive;
+
+    /// <summary>A wait for the write-back of a copy is the cache's own work.</summary>
+    private bool IsOwnCopy(Chain chain) =>
+        chain is { Start: SourceScope { Storage: { } origin }, Payload.IsCopy: true }
+        && chain.Arrival.Kind is HolderKind.Field or HolderKind.Task
+        && caches.IsPartOf(caches.CacheOf(origin)!, chain.Store.Function.Symbol.ContainingType)
+        && !stores.IsCached(chain)
+        && !stores.Foreign.Contains(chain);
+
+    private Standing StandingOf(Chain chain) =>
+        chain is { Arrival.Field: { } field, Payload: { IsCopy: false, Write.Kind: WriteKind.Insert } }
+            ? StandingOf(field)
+            : default;
+
+    private Standing StandingOf(AccessSlot collection) => _standings.GetOrCompute(collection, Judge);
+
+    private Standing Judge(AccessSlot collection)
+    {
+        if (caches.IsInEntry(collection) || caches.StorageBeside(collection) is not [_, ..] storage)
+            return default;
+        var evictions = new Evictions(storage, graph, caches, removals, fields);
+        if (!evictions.CanLeaveEntryIn(collection))
+            return default;
+
+        var outerSubtractions = evictions
+            .CallsAbove(removals.Of(collection))
+            .SelectMany(drain => counts.SubtractionsIn(drain.Caller))
+            .Except(evictions.Calls.Select(eviction => eviction.Syntax));
+        var guard = new EvictionGuards(evictions, collection, graph, caches, removals, fields).First();
+        return new(MayOutlive: true, guard, outerSubtractions.FirstOrDefault());
+    }
+
+    /// <param name="MayOutlive">Some eviction removes nothing from the collection.</param>
+    /// <param name="Guard">Why that eviction may never choose one of its entries.</param>
+    /// <param name="OuterSubtraction">A subtraction by a caller of the code that empties the collection.</param>
+    private readonly record struct Standing(bool MayOutlive, SyntaxNode? Guard, SyntaxNode? OuterSubtraction);
+}
