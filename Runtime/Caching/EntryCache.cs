@@ -42,6 +42,7 @@ public sealed class EntryCache : IDisposable
     public MemoryTrace Trace => _ledger.Node;
 
     /// <summary>How many entries the cache holds. Safe from any thread.</summary>
+    [SuppressMessage("MemTrace.Undecided", "MT5001", Justification = "The flows from the ledger end in its own linked lists, where they meet a limit. The tests recount those bytes.")]
     public int Count
     {
         get

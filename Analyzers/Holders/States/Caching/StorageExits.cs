@@ -68,7 +68,7 @@ internal sealed class StorageExits(
             && !caches.IsPartOf(cache, other.ReceiverType)
         );
         var isOwnField = caches.Storage.Contains(field) || caches.IsInCache(field) || caches.IsInEntry(field);
-        return call is null || isOwnField || removals.IsEmptiedBy(field, cache) ? null : call.Syntax;
+        return call is null || isOwnField || caches.MakesTrackedCopy(call.Call!.Method, cache) || removals.IsEmptiedBy(field, cache) ? null : call.Syntax;
     }
 
     /// <summary><c>_bytes -= old.Length; _free.Push(old);</c></summary>
