@@ -185,6 +185,32 @@ public sealed class OwnCacheTests
         Assert.Equal(id, await new TestProject("App", Backup, storage).FindingsAsync(Host.Build, follows));
     }
 
+    [Theory]
+    [InlineData("Batch", "Minor")]
+    [InlineData("object", "Undecided")]
+    public void ListOfOpenCopies_IsTheWorkOfACacheThatTracksThem(string result, string state) =>
+        Assert.Equal(
+            state,
+            WorstStateIn(
+                    $$"""
+                    public class Batch(byte[][] entries) { public byte[][] Entries = entries; }
+                    public class Ledger
+                    {
+                        readonly List<object> _open = [];
+                        public {{result}} Open(byte[] entry) { _open.Add(entry); return new Batch([]); }
+                    }
+                    public class Log
+                    {
+                        readonly List<byte[]> _entries = [];
+                        readonly Ledger _ledger = new();
+                        [LendsMemory] public byte[] Get(int index) => _entries[index];
+                        [TracksMemory] public Batch Copy(int index) => (Batch)_ledger.Open(_entries[index]);
+                    }
+                    """
+                )
+                .ToString()
+        );
+
     private static string Log(string members) =>
         $$"""
             public sealed class Entry(long index, byte[] data)
