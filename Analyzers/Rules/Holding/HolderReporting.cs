@@ -18,13 +18,13 @@ internal static class HolderReporting
         if (!mayHaveHolders)
             return;
         context.Start.RegisterSemanticModelAction(file =>
-            Report(InFile(analysis, file.SemanticModel.SyntaxTree, file.CancellationToken), file.ReportDiagnostic)
+            Report(InFile(analysis, rule, file.SemanticModel.SyntaxTree, file.CancellationToken), file.ReportDiagnostic)
         );
 
         // With the default of an editor, each project above a holder would repeat its finding.
         if (BuildProperties.FollowsReferences(options) == true)
             context.Start.RegisterCompilationEndAction(end =>
-                Report(InNoFile(analysis, end.CancellationToken), end.ReportDiagnostic)
+                Report(InNoFile(analysis, rule, end.CancellationToken), end.ReportDiagnostic)
             );
 
         void Report(IEnumerable<Diagnostic?> findings, Action<Diagnostic> report)
@@ -36,6 +36,7 @@ internal static class HolderReporting
 
     private static IEnumerable<Diagnostic?> InFile(
         SharedAnalysis analysis,
+        DiagnosticDescriptor rule,
         SyntaxTree file,
         CancellationToken cancellation
     )
@@ -43,19 +44,23 @@ internal static class HolderReporting
         var holders = analysis.Holders(cancellation);
         var atCalls = analysis.ReferencedHolders(cancellation).Select(holder => holder.AtCall);
         return holders
-            .In(tree => tree == file, cancellation)
+            .In(tree => tree == file, rule, cancellation)
             .Select(holders.Projects.Localize)
             .Concat(atCalls.Where(finding => finding.Location.SourceTree == file));
     }
 
-    private static IEnumerable<Diagnostic?> InNoFile(SharedAnalysis analysis, CancellationToken cancellation)
+    private static IEnumerable<Diagnostic?> InNoFile(
+        SharedAnalysis analysis,
+        DiagnosticDescriptor rule,
+        CancellationToken cancellation
+    )
     {
         var holders = analysis.Holders(cancellation);
         var shownAtCalls = analysis
             .ReferencedHolders(cancellation)
             .Select(holder => (holder.AtHolder.Id, holder.AtHolder.Location));
         return holders
-            .In(tree => !analysis.Compilation.ContainsSyntaxTree(tree), cancellation)
+            .In(tree => !analysis.Compilation.ContainsSyntaxTree(tree), rule, cancellation)
             .Where(finding => !shownAtCalls.Contains((finding.Id, finding.Location)))
             .Select(holders.Projects.Localize);
     }
