@@ -132,12 +132,10 @@ internal sealed class LoadedSolution : IDisposable
         if (present.Count == 0)
             return;
         if (_options.Restores)
-            await RestoreAsync(
-                [.. present, .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic)],
-                Sdk.RestoreAsync
-            );
+            await RestoreAndOpenAsync(present);
+        else
+            await OpenProjectsAsync(present);
 
-        await OpenProjectsAsync(present);
         if (Generators.Unbuilt(_workspace.CurrentSolution) is [_, ..] generators)
         {
             foreach (var generator in generators)
@@ -151,6 +149,33 @@ internal sealed class LoadedSolution : IDisposable
         }
 
         ChooseTargets(present);
+    }
+
+    /// <summary>Skips the restore if the last one had the same inputs.</summary>
+    private async Task RestoreAndOpenAsync(List<SolutionProject> present)
+    {
+        List<SolutionProject> restored =
+        [
+            .. present,
+            .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic),
+        ];
+        var stamps = new RestoreStamps(Sdk.Properties);
+        if (restored.TrueForAll(project => stamps.HasSameFiles(project.Path)))
+        {
+            await OpenProjectsAsync(present);
+            var areAllLoaded = !present.Select(project => project.Path).Except(Loaded().Select(PathOf)).Any();
+            if (areAllLoaded && stamps.AreCurrent(Loaded()))
+                return;
+        }
+
+        await RestoreAsync(restored, Sdk.RestoreAsync);
+        await OpenProjectsAsync(present);
+        if (restored.TrueForAll(project => project.Problems is []))
+            stamps.Write(Loaded());
+
+        IEnumerable<Project> Loaded() => AllTargets.Where(target => target.FilePath != RootProject);
+
+        static string? PathOf(Project target) => target.FilePath;
     }
 
     private void ChooseTargets(List<SolutionProject> present)
