@@ -19,6 +19,12 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
     /// <summary>An attribute reveals findings one call or field further. No real chain of owners is longer than this.</summary>
     private const int MaximumPasses = 10;
 
+    /// <inheritdoc cref="DocumentFixer.WaitsForOtherFile"/>
+    public bool WaitsForOtherFile { get; private set; }
+
+    /// <summary>A fixer with the proposals of this run.</summary>
+    public DocumentFixer NewFixer(bool mayEditOtherFiles) => new(Proposals, mayEditOtherFiles, cancellationToken);
+
     /// <summary>Fixes the selected findings.</summary>
     public async Task<Solution> FixAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
     {
@@ -35,8 +41,9 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
                 continue;
             var mayEditOtherFiles = BuildProperties.FixesOnlyAttributes(document.Project.AnalyzerOptions);
             var current = await source.EditedAsync(solution, cancellationToken).ConfigureAwait(false);
-            var fixer = new DocumentFixer(Proposals, mayEditOtherFiles, cancellationToken);
+            var fixer = NewFixer(mayEditOtherFiles);
             solution = (await fixer.FixAsync(current, findings).ConfigureAwait(false)).Solution;
+            WaitsForOtherFile |= fixer.WaitsForOtherFile;
         }
 
         return solution;

@@ -134,7 +134,7 @@ public sealed partial class SolutionFixTests
         );
 
         Assert.Matches(
-            "2 warnings before, 2 left.\n.* would fix 1 warning after: dotnet add \".*Queues.csproj\" package MemTrace\n",
+            "2 warnings before, 2 left.\n.* would fix 1 warning after: memtrace init --install\n",
             ReportOf(await FixAsync(watches: true))
         );
 
@@ -142,7 +142,7 @@ public sealed partial class SolutionFixTests
         Assert.True(await FixAsync() is { Files: [], Notes: ["'memtrace fix --watch' would fix 1 warning."] });
         var result = await FixAsync(watches: true);
         Assert.Contains("a watch does not look into tasks, delegates", Assert.Single(result.Left).Reason);
-        Assert.Matches("'Cache._entries' cannot be watched, .*Storage.csproj", Assert.Single(result.Notes));
+        Assert.Matches("'Cache._entries' cannot be watched, .*memtrace init --install", Assert.Single(result.Notes));
     }
 
     [Theory]

@@ -12,6 +12,9 @@ public sealed partial class SolutionFixTests : IDisposable
 {
     private readonly TestSolution _solution = new();
 
+    /// <summary>How often the last run has analyzed the whole solution.</summary>
+    private int _analyses;
+
     public void Dispose() => _solution.Dispose();
 
     [Theory]
@@ -271,7 +274,7 @@ public sealed partial class SolutionFixTests : IDisposable
         Assert.Contains("Changed 0 files.\n1 warning before, 1 left.", report);
     }
 
-    private Task<FixResult> FixAsync(
+    private async Task<FixResult> FixAsync(
         string? notSelected = null,
         bool collections = false,
         bool watches = false,
@@ -285,10 +288,13 @@ public sealed partial class SolutionFixTests : IDisposable
                 (path, targets) => new SolutionProject(path) { Targets = [.. targets] }
             );
         var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: collections);
-        return new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null))
+        var fix = new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null))
         {
             Watches = watches,
             IncludesBaseline = includesBaseline,
-        }.RunAsync(_solution.Folder, [.. projects]);
+        };
+        var result = await fix.RunAsync(_solution.Folder, [.. projects]);
+        _analyses = fix.Analyses;
+        return result;
     }
 }

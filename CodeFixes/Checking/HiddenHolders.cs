@@ -39,13 +39,18 @@ internal static class HiddenHolders
         return from holder in before.Holders
             where holder is { Kind: HolderKind.Field, State: HolderState.Uncounted }
             where holder.Location.SourceTree != source.Root.SyntaxTree
-            join later in after.Holders on holder.Location.GetLineSpan() equals later.Location.GetLineSpan()
+            join later in after.Holders.Where(one => one.Kind == HolderKind.Field)
+                on IdentityOf(holder) equals IdentityOf(later)
             where later.State == HolderState.Undecided && !before.Acceptances.Cover(holder)
             select new Objection(
                 Location.Create(edited.Root.SyntaxTree, default),
                 $"it would hide the warning of '{holder.Symbol.ContainingType.Name}.{holder.Symbol.Name}'. Count that holder first."
             );
     }
+
+    /// <summary>It has no position, because the edited solution may have an edit in the field's file too.</summary>
+    private static (string? File, string? Type, string Name) IdentityOf(Holder field) =>
+        (field.Location.SourceTree?.FilePath, field.Symbol.ContainingType?.ToDisplayString(), field.Symbol.Name);
 
     private static bool IsDoubt(Diagnostic finding) => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id;
 

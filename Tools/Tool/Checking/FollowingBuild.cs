@@ -33,7 +33,7 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
         if (linked.Projects.Length == 1)
             return null;
 
-        var analysis = project.Analysis.Following(linked);
+        var analysis = project.Analysis.Following(linked, new SharedModels(targets).Of);
         var own = await project
             .Compilation.WithAnalyzers(AnalyzerRules.Reading(analysis), project.Options)
             .GetAnalyzerDiagnosticsAsync();

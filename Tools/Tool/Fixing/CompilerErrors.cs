@@ -31,7 +31,7 @@ internal static class CompilerErrors
     }
 
     /// <summary>Such as <c>CS0103 in App(net48): …</c>. Null if the edits cause no error.</summary>
-    private static async Task<string?> FirstNewAsync(Solution before, Solution after)
+    public static async Task<string?> FirstNewAsync(Solution before, Solution after)
     {
         var graph = after.GetProjectDependencyGraph();
         var edited = after.GetChanges(before).GetProjectChanges().Select(change => change.ProjectId).ToList();

@@ -16,6 +16,13 @@ internal sealed class Refusals
     /// <summary>For all warnings of a rule in a file. It wins, because it holds whatever their fixes do.</summary>
     public void Add(string rule, string? file, string reason) => _ofFiles.TryAdd((rule, file), reason);
 
+    /// <summary>Takes over an earlier pass's reason for a warning that has not moved.</summary>
+    public void Repeat(Diagnostic warning, Refusals earlier)
+    {
+        if (earlier._ofWarnings.TryGetValue((warning.Id, SourceRange.Of(warning.Location)), out var reason))
+            Add(warning, reason);
+    }
+
     public string Of(Finding warning) =>
         _ofFiles.GetValueOrDefault((warning.Rule.Id, warning.Place?.Path))
         ?? _ofWarnings.GetValueOrDefault((warning.Rule.Id, warning.Place))

@@ -6,6 +6,9 @@ namespace MemTrace.Tool.Fixing;
 /// <summary>Whether a project has the package <c>MemTrace</c>, in each of its frameworks that has loaded.</summary>
 internal static class RuntimePackage
 {
+    /// <summary>It adds the tool's own version, however the solution manages its packages.</summary>
+    public const string InstallCommand = "memtrace init --install";
+
     private const int OldestFramework = 8;
 
     public static async Task<bool> IsInAsync(Project project) =>
@@ -18,8 +21,6 @@ internal static class RuntimePackage
         )
             ? $"the package MemTrace needs .NET {OldestFramework}, and {project.AssemblyName} has an older framework. Add a counter, and let the application read it."
             : null;
-
-    public static string CommandFor(string projectFile) => $"dotnet add \"{projectFile}\" package MemTrace";
 
     private static async Task<IEnumerable<Compilation>> FrameworksOfAsync(Project project)
     {

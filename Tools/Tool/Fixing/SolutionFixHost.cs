@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Projects;
@@ -11,28 +12,34 @@ namespace MemTrace.Tool.Fixing;
 internal sealed class SolutionFixHost(
     IReadOnlyList<SolutionProject> projects,
     AddedSettings settings,
+    RecentHolders recent,
     Refusals refusals
 ) : FixHost
 {
-    /// <summary>The check of one file's last edit is also the start of the next file.</summary>
-    private (Solution? Solution, HolderFindings? Holders) _latest;
-
     public override AnalyzerOptions OptionsOf(Project project) => settings.AddTo(project.AnalyzerOptions);
 
     public override async Task<HolderFindings?> HoldersAsync(Solution solution, CancellationToken cancellationToken)
     {
-        if (_latest.Solution == solution)
-            return _latest.Holders;
-
         var targets = await TargetsAsync(solution, cancellationToken);
         var isOneProject = targets is [var only] && !only.Compilation.References.OfType<CompilationReference>().Any();
-        _latest = (solution, isOneProject ? null : SolutionHolders.Analyze(targets));
-        return _latest.Holders;
+        return isOneProject ? null : recent.Of(targets);
     }
 
     /// <summary>The same, also for a lone project.</summary>
     public async Task<HolderFindings> AllHoldersAsync(Solution solution) =>
-        await HoldersAsync(solution, default) ?? SolutionHolders.Analyze(await TargetsAsync(solution, default));
+        recent.Of(await TargetsAsync(solution, default));
+
+    /// <summary>Finds the warnings of a job again, because earlier jobs may have moved or removed those of the check.</summary>
+    public async Task<SelectedFindings> StartAsync(FixJob job, Solution solution)
+    {
+        var source = (await AnalyzedDocument.OfAsync(solution.GetDocument(job.Document)!, this, default))!;
+        var shown = await source.ShownAsync(default);
+        recent.StartEdits();
+        return new(source, [.. shown.Where(finding => finding.Id == job.Rule)]);
+    }
+
+    /// <summary>The same host, for checks whose refusals are not shown.</summary>
+    public SolutionFixHost WithoutRefusals() => new(projects, settings, recent, new());
 
     public override void OnRejected(Diagnostic finding, string reason) =>
         refusals.Add(finding, $"The fix is refused, because {reason}");

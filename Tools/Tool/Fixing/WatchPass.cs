@@ -105,7 +105,7 @@ internal sealed class WatchPass(SolutionEdits edits)
             var obstacle = edit.Flaw ?? HolderWatch.ObstacleIn(project) ?? await RuntimePackage.ObstacleAsync(project);
             if (obstacle is null && !await RuntimePackage.IsInAsync(project))
                 obstacle =
-                    $"its project lacks the runtime. Watch it as {field.Kind} after: {RuntimePackage.CommandFor(project.FilePath!)}";
+                    $"its project lacks the runtime. Watch it as {field.Kind} after: {RuntimePackage.InstallCommand}";
             return obstacle is null ? edit : throw new BadInputException(obstacle);
         }
 

@@ -28,7 +28,7 @@ internal sealed class WatchPlan(IReadOnlyDictionary<WatchedField, string> failur
             ?? await RuntimePackage.ObstacleAsync(document.Project);
         _candidates.TryAdd(
             (warning.Id, SourceRange.Of(warning.Location)),
-            new(field, document.Project.FilePath!, await RuntimePackage.IsInAsync(document.Project), obstacle)
+            new(field, await RuntimePackage.IsInAsync(document.Project), obstacle)
         );
     }
 
@@ -44,16 +44,16 @@ internal sealed class WatchPlan(IReadOnlyDictionary<WatchedField, string> failur
 
     public IEnumerable<string> NextSteps(IEnumerable<Finding> warnings) =>
         from candidate in Possible(warnings)
-        group candidate by candidate.HasRuntime ? null : candidate.ProjectFile into same
+        group candidate by candidate.HasRuntime into same
         let effect = $"'memtrace fix --watch' would fix {Words.Count(same.Count(), "warning")}"
-        select same.Key is null ? effect + "." : $"{effect} after: {RuntimePackage.CommandFor(same.Key)}";
+        select same.Key ? effect + "." : $"{effect} after: {RuntimePackage.InstallCommand}";
 
     private Candidate? Find(Finding warning) => _candidates.GetValueOrDefault((warning.Rule.Id, warning.Place));
 
     private IEnumerable<Candidate> Possible(IEnumerable<Finding> warnings) =>
         warnings.Select(Find).OfType<Candidate>().Where(one => one.Obstacle is null);
 
-    private sealed record Candidate(WatchedField Field, string ProjectFile, bool HasRuntime, string? Obstacle);
+    private sealed record Candidate(WatchedField Field, bool HasRuntime, string? Obstacle);
 }
 
 /// <summary>A field, named so that edits and frameworks do not matter.</summary>
