@@ -81,17 +81,25 @@ public sealed class CacheSearchTests
         );
 
     [Theory]
-    [InlineData("Bitmap", 1)]
-    [InlineData("ImageFormat", 0)]
-    public void PictureOfALibrary_IsBulkData(string value, int lines)
+    [InlineData("Bitmap", "public byte[] Pixels => [];", true)]
+    [InlineData("Bitmap", "", false)]
+    [InlineData("Bitmap", "public string Name => string.Empty;", false)]
+    [InlineData("ImageFormat", "")]
+    public void PictureOfALibrary_GetsAnActiveLineOnlyIfItsBytesAreFollowed(
+        string value,
+        string member,
+        params bool[] areSure
+    )
     {
-        var graphics = ReferencedContractTests.Emit(ContractCompilation.CreateBare($"public class {value};"));
+        var graphics = ReferencedContractTests.Emit(
+            ContractCompilation.CreateBare($"public class {value} {{ {member} }}")
+        );
         var source = $$"""public class IconCache({{value}}[] icons) { public {{value}} Get(int id) => icons[id]; }""";
         var app = ContractCompilation.CreateBare(source).WithAssemblyName("App").AddReferences(graphics);
 
         var plan = new InitPlan([CacheSources.Load("") with { Compilation = app }], isExact: true);
 
-        Assert.Equal(lines, plan.Proposals.Count(line => line.IsSure));
+        Assert.Equal(areSure, plan.Proposals.Select(line => line.IsSure));
     }
 
     [Fact]
@@ -125,6 +133,7 @@ public sealed class CacheSearchTests
     [InlineData("ReadOnlyMemory<byte>", "Length", "CountsMemory ; Outbox._size")]
     [InlineData("byte[][]", "Length")]
     [InlineData("List<Page>", "Count")]
+    [InlineData("List<ReadOnlyMemory<byte>>", "Count")]
     public void NumberOfEntries_IsNoCounterOfBytes(string type, string size, params string[] lines) =>
         Assert.Equal(
             lines,
@@ -133,6 +142,95 @@ public sealed class CacheSearchTests
                     "Outbox",
                     $"long _size; void Swap({type} a, {type} b) {{ _size += a.{size}; _size -= b.{size}; }}"
                 )
+            )
+        );
+
+    [Fact]
+    public void NumberOfEntries_IsStillASignOfACache() =>
+        Assert.Equal(
+            ["LendsMemory ; Table.Get"],
+            LinesOf(
+                Class(
+                    "Table",
+                    "Page Get(int id) => _pages[id]; int _size; void Swap(Page[] a, Page[] b) { _size += a.Length; _size -= b.Length; }"
+                )
+            )
+        );
+
+    [Theory]
+    [InlineData("_pages.Clear(); _bytes = 0;", "CountsMemory ; Outbox._bytes")]
+    [InlineData("_pages.Clear(); Interlocked.Exchange(ref _bytes, 0);", "CountsMemory ; Outbox._bytes")]
+    [InlineData("_bytes = 0;")]
+    [InlineData("_pages.Clear(); _bytes = 0; } void Drop(int id) { _pages.Remove(id);")]
+    public void NumberWithoutASubtraction_IsACounterIfItIsResetWithItsCollection(string reset, params string[] lines) =>
+        Assert.Equal(
+            lines,
+            LinesOf(
+                Class(
+                    "Outbox",
+                    $$"""
+                    long _bytes;
+                    void Put(int id, Page page) { _pages[id] = page; _bytes += page.Data.Length; }
+                    void Reset() { {{reset}} }
+                    """
+                )
+            )
+        );
+
+    [Theory]
+    [InlineData("void Read(int id, Span<byte> target) => _pages[id].Data.CopyTo(target[4..]);")]
+    [InlineData("void Read(int id, byte[] target) => Array.Copy(_pages[id].Data, 0, target, 0, 9);")]
+    [InlineData(
+        "void Send(int id, System.IO.Stream to) { if (_pages.TryGetValue(id, out var page)) to.Write(page.Data); }"
+    )]
+    [InlineData("byte[] Read(int id) { var all = new byte[99]; _pages[id].Data.CopyTo(all, 0); return all; }")]
+    public void CacheThatOnlyCopies_GetsALineForItsStorage(string member) =>
+        Assert.Equal(["LendsMemory ; PageCache._pages"], LinesOf(Class("PageCache", member)));
+
+    [Theory]
+    [InlineData("PageCache", "void Put(int id, byte[] data) => data.CopyTo(_pages[id].Data, 0);")]
+    [InlineData("PageCache", "void Load(int id, System.IO.Stream from) => from.ReadExactly(_pages[id].Data);")]
+    [InlineData("PageCache", "void Move(int a, int b) => _pages[a].Data.CopyTo(_pages[b].Data, 0);")]
+    [InlineData(
+        "PageCache",
+        "void Save(System.IO.Stream to) { foreach (var page in _pages.Values) to.Write(page.Data); }"
+    )]
+    [InlineData("Table", "void Read(int id, Span<byte> target) => _pages[id].Data.CopyTo(target);")]
+    [InlineData(
+        "PageCache",
+        "void Read(int id, Span<byte> target) => _pages[id].Data.CopyTo(target); public Page Get(int id) => _pages[id];",
+        "LendsMemory ; PageCache.Get"
+    )]
+    public void OtherCopy_GivesNoLineForTheStorage(string name, string member, params string[] lines) =>
+        Assert.Equal(lines, LinesOf(Class(name, member)));
+
+    [Theory]
+    [InlineData("byte[]", "")]
+    [InlineData("int", "# ")]
+    public void GenericCache_IsJudgedByTheUsesOfItsSubclasses(string value, string prefix) =>
+        Assert.Equal(
+            [$"{prefix}LendsMemory ; Cache<T>.Get"],
+            LinesOf(
+                $$"""
+                public class Cache<T> { private readonly Dictionary<int, T> _values = []; public T Get(int id) => _values[id]; }
+                public class Named<TName, TValue> : Cache<TValue>;
+                public class Server { public Named<string, {{value}}>? Files; }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData("byte[]", "")]
+    [InlineData("int", "# ")]
+    public void GenericMethod_IsJudgedByItsCalls(string value, string prefix) =>
+        Assert.Equal(
+            [$"{prefix}LendsMemory ; IValues.Get<T>"],
+            LinesOf(
+                $$"""
+                public interface IValues { T Get<T>(int id); }
+                public class AppCache(Dictionary<int, object> all) : IValues { public T Get<T>(int id) => (T)all[id]; }
+                public class Server { public void Run(IValues values) => values.Get<{{value}}>(1); }
+                """
             )
         );
 

@@ -14,6 +14,12 @@ internal sealed record Lender(Output Output, string Reason, string? Doubt)
 
     /// <summary>It gets a line if its cache has no sure lender.</summary>
     public bool IsNextBest { get; init; }
+
+    /// <summary>Whether the values that it returns can be objects of a class.</summary>
+    public bool Returns(INamedTypeSymbol type, SolutionCode code) =>
+        code
+            .Shapes.Of(Output.Type)
+            .Layers.Any(value => value.Kind == ShapeKind.Object && code.Shapes.Of(type).DerivesFrom(value.Type));
 }
 
 /// <summary>Finds the members that return cached values.</summary>
@@ -34,7 +40,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         // A line for a member that returns another cache would end the flows from that cache.
         bool HasBetter(Lender lender) =>
             sure.Exists(other =>
-                SymbolEqualityComparer.Default.Equals(other.Cache, lender.Cache) || Returns(lender, other.Cache)
+                SymbolEqualityComparer.Default.Equals(other.Cache, lender.Cache) || lender.Returns(other.Cache, code)
             );
     }
 
@@ -45,14 +51,9 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     private List<Lender> WithoutNesting(List<Lender> lenders)
     {
         var shards = lenders.FindAll(lender => lender.IsSure && signs.OfClass(lender.Cache) is { IsBounded: true });
-        var rest = lenders.FindAll(outer => !shards.Exists(inner => Returns(outer, inner.Cache)));
-        return rest.FindAll(inner => !rest.Exists(outer => outer.IsSure && Returns(outer, inner.Cache)));
+        var rest = lenders.FindAll(outer => !shards.Exists(inner => outer.Returns(inner.Cache, code)));
+        return rest.FindAll(inner => !rest.Exists(outer => outer.IsSure && outer.Returns(inner.Cache, code)));
     }
-
-    private bool Returns(Lender lender, INamedTypeSymbol type) =>
-        code
-            .Shapes.Of(lender.Output.Type)
-            .Layers.Any(value => value.Kind == ShapeKind.Object && code.Shapes.Of(type).DerivesFrom(value.Type));
 
     private IEnumerable<Lender> LendersOf(INamedTypeSymbol type)
     {

@@ -15,17 +15,16 @@ internal static class CacheSearch
     {
         var payloads = new Payloads(code);
         var counters = new CounterFinder(code, payloads).Find().ToList();
-        var signs = new CacheSigns(
-            code,
-            [.. counters.Where(counter => counter.IsSure).Select(counter => counter.Target)]
-        );
+        var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure));
         var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
+        var sure = lenders.FindAll(lender => lender.IsSure);
         return
         [
             .. lenders
                 .Select(lender => new Proposal(Lends, lender.Output.Target, lender.Reason, lender.Doubt))
-                .Concat(lenders.Where(lender => lender.IsSure).SelectMany(lender => ForPins(lender.Output, code)))
-                .Concat(counters)
+                .Concat(new CopyingCacheFinder(code, payloads, signs).Find(sure))
+                .Concat(sure.SelectMany(lender => ForPins(lender.Output, code)))
+                .Concat(counters.Where(counter => !counter.CountsEntries).Select(counter => counter.Proposal))
                 .Select(proposal => AtBaseMember(proposal, code))
                 .Where(proposal => code.ProjectOf(proposal.Member) is not null)
                 .OrderBy(proposal => !proposal.IsSure)

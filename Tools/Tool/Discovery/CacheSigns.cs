@@ -25,8 +25,8 @@ internal sealed record CacheSign(SignStrength Strength, string Text)
     public bool ImpliesBulk { get; init; }
 }
 
-/// <summary>Tells a cache from any other class with a collection: by a name, by eviction, by loading on a miss, or by a byte counter.</summary>
-internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> counters)
+/// <summary>Tells a cache from any other class with a collection: by a name, by eviction, by loading on a miss, or by a counter.</summary>
+internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> counters)
 {
     /// <summary>A collection with more serves the whole program. Its line would make each of those tables a cache.</summary>
     private const int MaxInstantiations = 4;
@@ -41,7 +41,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
         select (User: use.Symbol, Type: generic)
     ).ToLookup(use => use.Type.OriginalDefinition, SymbolEqualityComparer.Default);
 
-    /// <summary>The fields and derived classes that give a generic class its type arguments, also through its interfaces.</summary>
+    /// <summary>The fields and derived classes that give a generic class its type arguments, also through its interfaces and subclasses.</summary>
     public IEnumerable<(ISymbol User, INamedTypeSymbol Type)> UsesOf(INamedTypeSymbol generic)
     {
         var throughBases =
@@ -51,7 +51,14 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
                 && parent.TypeArguments.SequenceEqual<ISymbol>(generic.TypeArguments, SymbolEqualityComparer.Default)
             from use in _uses[parent.OriginalDefinition]
             select (use.User, generic.Construct([.. use.Type.TypeArguments]));
-        return _uses[generic].Concat(throughBases);
+        var throughSubclasses =
+            from subclass in generic.Arity > 0 ? code.Shapes.SubtypesOf(generic) : []
+            where !SymbolFacts.Same(subclass, generic)
+            from use in _uses[subclass.OriginalDefinition]
+            from parent in use.Type.SelfAndBases().OfType<INamedTypeSymbol>()
+            where SymbolFacts.Same(parent, generic)
+            select (use.User, parent);
+        return _uses[generic].Concat(throughBases).Concat(throughSubclasses);
     }
 
     /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
@@ -63,11 +70,12 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
 
     public CacheSign? OfClass(INamedTypeSymbol type) => _ofClass.GetOrCompute(type, _ =>
         {
-            var counter = counters.FirstOrDefault(counter =>
-                SymbolEqualityComparer.Default.Equals(counter.ContainingType, type)
-            );
+            var counter = counters
+                .Where(counter => SymbolEqualityComparer.Default.Equals(counter.Number.ContainingType, type))
+                .MinBy(counter => counter.CountsEntries);
             var behavior =
-                counter is not null ? $"counts bytes in '{counter.Name}'"
+                counter is not null
+                    ? $"counts {(counter.CountsEntries ? "entries" : "bytes")} in '{counter.Number.Name}'"
                 : type.MemberNames.Order(StringComparer.Ordinal).FirstOrDefault(Vocabulary.Eviction.IsIn)
                     is { } eviction
                     ? $"evicts ('{eviction}')"
@@ -77,7 +85,11 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<ISymbol> count
                 .Any(part => Vocabulary.Cache.IsIn(part.Name));
             var strength = isNamed ? SignStrength.Strong : SignStrength.Weak;
             if (behavior is not null)
-                return new(strength, behavior) { IsBounded = true, ImpliesBulk = isNamed && counter is not null };
+                return new(strength, behavior)
+                {
+                    IsBounded = true,
+                    ImpliesBulk = isNamed && counter is { CountsEntries: false },
+                };
             return isNamed ? new CacheSign(strength, "is named like a cache") : null;
         });
 

@@ -7,10 +7,18 @@ using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
 
 namespace MemTrace.Tool.Discovery;
 
-/// <summary>Finds the numbers that rise and fall by sizes. One that only rises is a statistic.</summary>
+/// <summary>A number that follows the size of what a class keeps.</summary>
+/// <param name="Proposal">Its line.</param>
+/// <param name="CountsEntries">It gets no line, but is still a sign of a cache.</param>
+internal sealed record Counter(Proposal Proposal, bool CountsEntries)
+{
+    public ISymbol Number => Proposal.Target;
+}
+
+/// <summary>Finds the numbers that rise by sizes, and fall by them or are reset with their collection. One that only rises is a statistic.</summary>
 internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
 {
-    public IEnumerable<Proposal> Find()
+    public IEnumerable<Counter> Find()
     {
         var byName =
             from file in code.Files
@@ -21,7 +29,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         var fieldNames = code.Types.SelectMany(type => type.MemberNames).ToHashSet();
         return byName
             .Where(same => fieldNames.Contains(same.Key) && !Vocabulary.OtherAmount.IsIn(same.Key))
-            .Where(same => same.Any(use => use.Update is { Adds: false, IsStep: false }))
+            .Where(same => same.Any(use => MayChangeBySize(use.Update)))
             .SelectMany(same => same)
             .GroupBy(
                 use => use.File.GetSymbolInfo(use.Update.Target).Symbol?.OriginalDefinition,
@@ -32,18 +40,26 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
                 same.Key is IFieldSymbol or IPropertySymbol && NumericTypes.IsNumeric(AccessSlot.TypeOf(same.Key))
             )
             .Select(same => Judge(same.Key!, [.. same]))
-            .OfType<Proposal>();
+            .OfType<Counter>();
     }
 
-    private Proposal? Judge(ISymbol number, List<NumberUpdate> updates)
+    /// <summary>An addition alone must name the size, because there may be no subtraction that does.</summary>
+    private static bool MayChangeBySize(NumberUpdate update) =>
+        !update.IsStep && (!update.Adds || Vocabulary.Size.IsIn($"{update.Name} {update.Amount}"));
+
+    private Counter? Judge(ISymbol number, List<NumberUpdate> updates)
     {
         if (updates.Exists(update => update.Amount is null))
             return null;
         var added = updates.Find(update => update is { Adds: true, IsStep: false })?.Amount;
         var subtracted = updates.Find(update => update is { Adds: false, IsStep: false })?.Amount;
-        if (added is null || subtracted is null || !Vocabulary.Size.IsIn($"{number.Name} {added} {subtracted}"))
+        if (added is null || !Vocabulary.Size.IsIn($"{number.Name} {added} {subtracted}"))
             return null;
-        if (IsNumberOfEntries(added))
+        var decrease =
+            subtracted is not null ? $"falls by '{PathWords.Short(subtracted)}'"
+            : new CounterResets(code, number).CollectionFor(added) is { } emptied ? $"is reset with '{emptied.Name}'"
+            : null;
+        if (decrease is null)
             return null;
 
         var owner = number.ContainingType;
@@ -68,15 +84,16 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         };
         if (!isSure && !saysBytes && !isInCache)
             return null;
-        return new(
+        var proposal = new Proposal(
             Counts,
             number,
-            $"'{MemberWords.Of(number)}' rises by '{PathWords.Short(added)}' and falls by '{PathWords.Short(subtracted)}'.",
+            $"'{MemberWords.Of(number)}' rises by '{PathWords.Short(added)}' and {decrease}.",
             isSure ? null : "Enable it if it counts bytes in memory."
         );
+        return new(proposal, IsNumberOfEntries(added));
     }
 
-    /// <summary><c>rows.Length</c> of a <c>byte[][]</c>: elements that are objects have sizes of their own.</summary>
+    /// <summary><c>rows.Length</c> of a <c>byte[][]</c>: elements that are objects or buffers have sizes of their own.</summary>
     private bool IsNumberOfEntries(ExpressionSyntax amount)
     {
         if (amount is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Length" or "Count" } size)
@@ -90,7 +107,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
             INamedTypeSymbol { TypeArguments: [.., var last] } when FrameworkTypes.IsSystem(collection) => last,
             _ => null,
         };
-        return element is { IsReferenceType: true };
+        return element is not null && (element.IsReferenceType || payloads.In(element) >= Payload.Indirect);
     }
 
     /// <summary>A string is left out as the key of a dictionary, where it says nothing about the values.</summary>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 
@@ -10,15 +11,20 @@ namespace MemTrace.Tool.Discovery;
 /// </remarks>
 internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSigns signs)
 {
-    /// <summary>The largest first. A generic class has one for each type that the solution puts into it.</summary>
+    /// <summary>The largest first. A generic class or method has one for each type that the solution uses it with.</summary>
     public List<CachedValue> ValuesOf(Output output)
     {
-        var substituted =
+        var ofClass =
             from use in signs.UsesOf(output.Method.ContainingType)
             from method in use.Type.GetMembers(output.Method.Name).OfType<IMethodSymbol>()
             where SymbolEqualityComparer.Default.Equals(method.OriginalDefinition, output.Method)
+            select method;
+        var called = output.Method.IsGenericMethod ? code.CallsOf(output.Method) : [];
+        var substituted =
+            from method in ofClass.Concat(called)
             let type = output.In(method).Type
-            where type is not ITypeParameterSymbol && !SymbolEqualityComparer.Default.Equals(type, output.Type)
+            where (ResultTypes.Awaited(type) ?? type) is not ITypeParameterSymbol
+            where !SymbolEqualityComparer.Default.Equals(type, output.Type)
             select type;
         var used = substituted
             .Distinct<ITypeSymbol>(SymbolEqualityComparer.Default)
@@ -65,6 +71,8 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
         var largest = values.FindAll(value => value.Payload == values[0].Payload || IsBulk(value, owner, sign));
         if (largest.Count < values.Count - largest.Count)
             return $"That is true of only {largest.Count} of its {values.Count} value types. Prefer a line for the member that returns those.";
+        if (!largest.Exists(payloads.IsFollowed))
+            return "MemTrace sees no buffer in it, so this line would follow nothing. Annotate the member that returns the bytes.";
         return largest.TrueForAll(value => payloads.IsService(value.Type))
             ? "That object looks like a service. Enable it if it is mostly data."
             : null;

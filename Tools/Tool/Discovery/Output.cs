@@ -12,8 +12,10 @@ internal sealed record Output(IMethodSymbol Method, IParameterSymbol? Parameter 
     public ISymbol Target => Parameter ?? Method.AssociatedSymbol ?? Method;
 
     /// <summary>Whether the caller says which value it wants.</summary>
-    public bool HasKey =>
-        Method.Parameters.Any(key => key is { RefKind: not RefKind.Out, Type.Name: not nameof(CancellationToken) });
+    public bool HasKey => Keys.Any();
+
+    public IEnumerable<IParameterSymbol> Keys =>
+        Method.Parameters.Where(key => key is { RefKind: not RefKind.Out, Type.Name: not nameof(CancellationToken) });
 
     public static IEnumerable<Output> AllOf(IMethodSymbol method) =>
         method

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Discovery;
@@ -37,6 +38,15 @@ internal sealed class Payloads(SolutionCode code)
         // Of equal parts the last one is named, because a value comes after its key.
         var (payload, evidence) = ContentsOf(type).Reverse().Select(Of).DefaultIfEmpty().MaxBy(part => part.Payload);
         return new(type, payload, evidence ?? type);
+    }
+
+    /// <summary>Whether the holder analysis finds payload in the value. Of an image whose pixels are out of sight, it would follow only names.</summary>
+    public bool IsFollowed(CachedValue value)
+    {
+        var shape = code.Shapes.Of(value.Type);
+        var evidence = value.Evidence as ITypeSymbol ?? AccessSlot.TypeOf(value.Evidence)!;
+        var hidesPixels = ContentsOf(evidence).Any(IsPicture) && !code.Shapes.Has(shape, ShapeKind.Bytes);
+        return !hidesPixels && new PayloadTypes(code.Shapes).In(shape, new()).Any();
     }
 
     /// <summary>Whether each object with payload in the value does work, as a connection does, so that its buffers are only tools.</summary>

@@ -48,7 +48,8 @@ internal sealed class ReadThrough(SolutionCode code)
         method.Operation() is { Effect: CollectionEffect.Read, Target: ElementTarget.AtKey }
         && (!method.TestsKey() || method.Parameters.Any(parameter => parameter.RefKind == RefKind.Out));
 
-    private static (IOperation? Table, IMethodSymbol? Method) UseOf(IOperation step) =>
+    /// <summary>The receiver and the method of a call, or of a use of a property or an indexer.</summary>
+    public static (IOperation? Table, IMethodSymbol? Method) UseOf(IOperation step) =>
         step switch
         {
             IInvocationOperation call => (call.Instance, call.TargetMethod),

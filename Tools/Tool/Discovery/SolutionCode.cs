@@ -79,6 +79,17 @@ internal sealed class SolutionCode
             .Where(other => BaseMembers.Of(other).Contains(method.OriginalDefinition, SymbolEqualityComparer.Default))
             .Prepend(method.OriginalDefinition);
 
+    /// <summary>A method, or a member that it implements, with the type arguments of each call.</summary>
+    public IEnumerable<IMethodSymbol> CallsOf(IMethodSymbol method) =>
+        from file in Files
+        from name in Mentions
+            .TokensOf(file.SyntaxTree, method.Name)
+            .Select(word => word.Parent)
+            .OfType<SimpleNameSyntax>()
+        let called = file.GetSymbolInfo(name).Symbol as IMethodSymbol
+        where called is not null && method.SelfAndOverridden().Any(own => SymbolFacts.Same(own, called))
+        select called.GetConstructedReducedFrom() ?? called;
+
     /// <summary>All operations of a method, with those of its lambdas. Empty if it has no body in the searched code.</summary>
     public IOperation[] BodyOf(IMethodSymbol method) =>
         _bodies.GetOrCompute(method.OriginalDefinition, definition =>

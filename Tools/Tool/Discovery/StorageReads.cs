@@ -14,7 +14,7 @@ namespace MemTrace.Tool.Discovery;
 /// <param name="storage">Its collections. The class itself is one of them if it derives from a collection.</param>
 internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IReadOnlySet<ISymbol> storage)
 {
-    private static ISymbol? VariableOf(IOperation? value) =>
+    public static ISymbol? VariableOf(IOperation? value) =>
         value switch
         {
             ILocalReferenceOperation local => local.Local,
@@ -33,8 +33,45 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
             .OfType<IInvocationOperation>()
             .Any(call => Vocabulary.Removal.IsIn(call.TargetMethod.Name));
 
-    private IEnumerable<IOperation> AllOriginsOf(Output output) =>
-        Graphs.Closure(ValuesOf(output), value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload));
+    /// <summary>The collections whose bytes a method copies to a buffer or stream that its caller gives or gets.</summary>
+    public IEnumerable<ISymbol> CopiedBy(IMethodSymbol method) =>
+        from call in code.BodyOf(method).OfType<IInvocationOperation>()
+        let copy = CopyIn(call)
+        where copy is not null && GoesToCaller(copy.Value.Destination, method)
+        from collection in AllOriginsOf([copy.Value.Source]).Select(StorageAt).OfType<ISymbol>()
+        select collection;
+
+    /// <summary>The operands of <c>page.CopyTo(target)</c>, <c>Array.Copy(page, target, n)</c> or <c>stream.Write(page)</c>.</summary>
+    private (IOperation Source, IOperation Destination)? CopyIn(IInvocationOperation call)
+    {
+        var buffers = InputsOf(call.Arguments)
+            .Prepend(call.Instance)
+            .OfType<IOperation>()
+            .Where(operand =>
+                operand.Type is { } type && code.Shapes.Of(type) is { IsBuffer: true } or { IsOutput: true }
+            );
+        return buffers.ToList() switch
+        {
+            [var first, .., var last] when Vocabulary.Copying.IsIn(call.TargetMethod.Name) => (first, last),
+            [var first, .., var last] when Vocabulary.Writing.IsIn(call.TargetMethod.Name) => (last, first),
+            _ => null,
+        };
+    }
+
+    private bool GoesToCaller(IOperation destination, IMethodSymbol method)
+    {
+        var origins = AllOriginsOf([destination]).ToList();
+        if (origins.Exists(origin => StorageAt(origin) is not null))
+            return false;
+        var returned = Output.AllOf(method).SelectMany(AllOriginsOf).OfType<ILocalReferenceOperation>();
+        return origins.Exists(origin => origin is IParameterReferenceOperation)
+            || origins.Select(VariableOf).Intersect(returned.Select(VariableOf), SymbolEqualityComparer.Default).Any();
+    }
+
+    private IEnumerable<IOperation> AllOriginsOf(Output output) => AllOriginsOf(ValuesOf(output));
+
+    private IEnumerable<IOperation> AllOriginsOf(IEnumerable<IOperation> values) =>
+        Graphs.Closure(values, value => OriginsOf(value).OfType<IOperation>().Where(CanHavePayload));
 
     private ISymbol? StorageAt(IOperation value)
     {

@@ -18,6 +18,12 @@ internal sealed partial class Vocabulary(string alternatives)
     public static Vocabulary Removal { get; } =
         new("remove|delete|evict|victim|take|pop|dequeue|drain|rent|detach|free|clear|purge");
 
+    /// <summary>Such a method gets its source before its destination.</summary>
+    public static Vocabulary Copying { get; } = new("copy");
+
+    /// <summary>Such a method gets its destination first.</summary>
+    public static Vocabulary Writing { get; } = new("write|append");
+
     public static Vocabulary Recycling { get; } = new("return|recycle|free");
 
     public static Vocabulary Release { get; } = new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
