@@ -36,7 +36,7 @@ public class ProjectDiagnosticTests
             moved.AdditionalLocations.Select(location => location.Kind)
         );
         Assert.Equal("Kept in { 0 }", moved.GetMessage(CultureInfo.InvariantCulture));
-        Assert.False(linked.IsSuppressed(finding));
+        Assert.False(IsSuppressed(linked, finding));
     }
 
     [Theory, MemberData(nameof(Suppressions))]
@@ -44,7 +44,7 @@ public class ProjectDiagnosticTests
     {
         var (linked, finding) = FindingIn(Storage with { Source = suppression + Storage.Source });
 
-        Assert.True(linked.IsSuppressed(finding));
+        Assert.True(IsSuppressed(linked, finding));
         Assert.Null(linked.Localize(finding));
     }
 
@@ -54,7 +54,7 @@ public class ProjectDiagnosticTests
         var linked = (Storage with { Source = suppression + Storage.Source }).Link(follows: false);
         var finding = FindingIn(linked);
 
-        Assert.True(linked.IsSuppressed(finding));
+        Assert.True(IsSuppressed(linked, finding));
         Assert.Same(finding, linked.Localize(finding));
     }
 
@@ -72,7 +72,7 @@ public class ProjectDiagnosticTests
         );
 
         Assert.Null(linked.Localize(finding));
-        Assert.Equal(isSuppressed, linked.IsSuppressed(finding));
+        Assert.Equal(isSuppressed, IsSuppressed(linked, finding));
     }
 
     [Theory]
@@ -137,4 +137,7 @@ public class ProjectDiagnosticTests
                 project.Compilation.SyntaxTrees.First().GetLocation(default)
             )
         );
+
+    private static bool IsSuppressed(LinkedProjects linked, Diagnostic finding) =>
+        ProjectDiagnostics.SuppressedInSource([finding], linked.OwnerOf(finding.Location.SourceTree)!).Contains(finding.Location);
 }

@@ -13,13 +13,18 @@ internal static class ProjectDiagnostics
 {
     /// <summary>The diagnostic with the severity that its owner gives it, or null if the owner would not show it.</summary>
     public static Diagnostic? Filter(Diagnostic diagnostic, Compilation owner) =>
-        Effective(diagnostic, owner) is { IsSuppressed: false } effective ? effective : null;
+        CompilationWithAnalyzers.GetEffectiveDiagnostics([diagnostic], owner).FirstOrDefault(one => !one.IsSuppressed);
 
-    public static bool IsSuppressedInSource(Diagnostic diagnostic, Compilation owner)
+    /// <summary>The places of those that a <c>#pragma</c> or <c>SuppressMessage</c> covers. Each call reads all suppressions of the owner.</summary>
+    public static HashSet<Location> SuppressedInSource(List<Diagnostic> diagnostics, Compilation owner)
     {
+        var effective = CompilationWithAnalyzers.GetEffectiveDiagnostics(diagnostics, owner).ToList();
+
         // Roslyn looks for no suppression of a rule that is turned off.
-        var effective = Effective(diagnostic, owner) ?? Effective(diagnostic, WithoutSeverities(owner));
-        return effective is { IsSuppressed: true };
+        var turnedOn = new HashSet<Location>(effective.Select(one => one.Location));
+        if (diagnostics.FindAll(one => !turnedOn.Contains(one.Location)) is [_, ..] turnedOff)
+            effective.AddRange(CompilationWithAnalyzers.GetEffectiveDiagnostics(turnedOff, WithoutSeverities(owner)));
+        return [.. effective.Where(one => one.IsSuppressed).Select(one => one.Location)];
     }
 
     /// <summary>Replaces each location outside the analyzed compilation by its path. The owner is null if it is that compilation.</summary>
@@ -78,9 +83,6 @@ internal static class ProjectDiagnostics
             ? Location.Create(own.Path, location.SourceSpan, own.Span, mapped.Path, mapped.Span)
             : Location.Create(own.Path, location.SourceSpan, own.Span);
     }
-
-    private static Diagnostic? Effective(Diagnostic diagnostic, Compilation owner) =>
-        CompilationWithAnalyzers.GetEffectiveDiagnostics([diagnostic], owner).FirstOrDefault();
 
     private static Compilation WithoutSeverities(Compilation owner) =>
         owner.WithOptions(owner.Options.WithSpecificDiagnosticOptions(null).WithSyntaxTreeOptionsProvider(null));

@@ -62,6 +62,7 @@ internal static class HolderReporting
         return holders
             .In(tree => !analysis.Compilation.ContainsSyntaxTree(tree), rule, cancellation)
             .Where(finding => !shownAtCalls.Contains((finding.Id, finding.Location)))
+            .Where(finding => !holders.Acceptances.IsSuppressed(rule, finding.Location))
             .Select(holders.Projects.Localize);
     }
 }
