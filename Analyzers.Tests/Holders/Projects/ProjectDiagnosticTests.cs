@@ -139,5 +139,7 @@ public class ProjectDiagnosticTests
         );
 
     private static bool IsSuppressed(LinkedProjects linked, Diagnostic finding) =>
-        ProjectDiagnostics.SuppressedInSource([finding], linked.OwnerOf(finding.Location.SourceTree)!).Contains(finding.Location);
+        ProjectDiagnostics
+            .SuppressedInSource([finding], linked.OwnerOf(finding.Location.SourceTree)!)
+            .Contains(finding.Location);
 }

@@ -235,6 +235,20 @@ public sealed class CacheSearchTests
         );
 
     [Fact]
+    public void MemberOfALentObject_GetsNoLine_AlsoWithoutABufferOfItsOwn() =>
+        Assert.Equal(
+            ["LendsMemory ; SeriesCache.Get"],
+            LinesOf(
+                """
+                public class Cell { public byte[] Value = []; }
+                public class Point { public Cell Cell = new(); }
+                public class CachedSeries(Point[] points) { public Point At(int index) => points[index]; }
+                public class SeriesCache(Dictionary<int, CachedSeries> all) { public CachedSeries Get(int id) => all[id]; }
+                """
+            )
+        );
+
+    [Fact]
     public void CacheOfObjects_KeepsItsLineBesideACacheOfBuffers() =>
         Assert.Equal(
             ["LendsMemory ; NodeCache.Get", "LendsMemory ; PageCache.Get"],

@@ -33,8 +33,12 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             .. code.Types.Where(type => type.TypeKind == TypeKind.Class).SelectMany(LendersOf),
         ]);
         var sure = lenders.FindAll(lender => lender.IsSure);
-        return lenders.Select(lender =>
-            lender.IsNextBest && !HasBetter(lender) ? lender with { Doubt = null } : lender
+
+        // A lender that becomes sure here can return the objects of another one.
+        return WithoutNesting(
+            lenders.ConvertAll(lender =>
+                lender.IsNextBest && !HasBetter(lender) ? lender with { Doubt = null } : lender
+            )
         );
 
         // A line for a member that returns another cache would end the flows from that cache.
