@@ -47,6 +47,11 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
         var buffers = InputsOf(call.Arguments)
             .Prepend(call.Instance)
             .OfType<IOperation>()
+            .Select(operand =>
+                operand is IConversionOperation { Type.SpecialType: SpecialType.System_Array } array
+                    ? array.Operand
+                    : operand
+            )
             .Where(operand =>
                 operand.Type is { } type && code.Shapes.Of(type) is { IsBuffer: true } or { IsOutput: true }
             );
