@@ -16,15 +16,21 @@ public sealed class OwnCacheTests
     [InlineData(Commit)]
     [InlineData("public void Commit(long index) => _toApply.Enqueue(Get(index));")]
     [InlineData("public void CommitAll() { foreach (var entry in _entries.Values) _toApply.Enqueue(entry); }")]
-    [InlineData("public void Put(Entry entry) { _entries.Add(entry.Index, entry); _bytes += entry.Data.Length; _toApply.Enqueue(entry); }")]
-    [InlineData("public void Put(long index, byte[] data) { Entry entry = new(index, data); _entries.Add(index, entry); _bytes += data.Length; _toApply.Enqueue(entry); }")]
+    [InlineData(
+        "public void Put(Entry entry) { _entries.Add(entry.Index, entry); _bytes += entry.Data.Length; _toApply.Enqueue(entry); }"
+    )]
+    [InlineData(
+        "public void Put(long index, byte[] data) { Entry entry = new(index, data); _entries.Add(index, entry); _bytes += data.Length; _toApply.Enqueue(entry); }"
+    )]
     public async Task EntryThatAnEvictionLeavesInAQueue_IsUncounted(string commit) =>
         Assert.Equal("MT1010", await FindingsAtQueueAsync(commit + Compact));
 
     [Theory]
     [InlineData("int _drops; public void Compact(long index) { Drop(index); _drops++; }")]
     [InlineData("readonly Lock _gate = new(); public void Compact(long index) { lock (_gate) Drop(index); }")]
-    [InlineData("public long Limit { get; set; } public void Shrink() { while (_bytes > Limit) Drop(_entries.Keys.Min()); }")]
+    [InlineData(
+        "public long Limit { get; set; } public void Shrink() { while (_bytes > Limit) Drop(_entries.Keys.Min()); }"
+    )]
     [InlineData(Compact + "public void Clear() { _entries.Clear(); _toApply.Clear(); _bytes = 0; }")]
     [InlineData(Compact + "public class Janitor(Log log) { public void Run(long index) => log.Compact(index); }")]
     public async Task CodeThatProtectsNoEntry_KeepsTheWarning(string eviction) =>
@@ -33,23 +39,42 @@ public sealed class OwnCacheTests
     [Theory]
     [InlineData("public void Compact(long index) { if (!_entries[index].IsPinned) Drop(index); }")]
     [InlineData("public long Applied; public void Compact(long index) => Drop(Math.Min(index, Applied));")]
-    [InlineData("public long Applied; public void Compact(long index) { ArgumentOutOfRangeException.ThrowIfGreaterThan(index, Applied); Drop(index); }")]
+    [InlineData(
+        "public long Applied; public void Compact(long index) { ArgumentOutOfRangeException.ThrowIfGreaterThan(index, Applied); Drop(index); }"
+    )]
     [InlineData("public void Compact(long index) { if (!_toApply.Contains(_entries[index])) Drop(index); }")]
-    [InlineData("readonly HashSet<long> _pinned = []; public void Compact(long index) { if (!_pinned.Contains(index)) Drop(index); }")]
+    [InlineData(
+        "readonly HashSet<long> _pinned = []; public void Compact(long index) { if (!_pinned.Contains(index)) Drop(index); }"
+    )]
     [InlineData("public void Compact(long index, Func<long, bool> isDone) { if (isDone(index)) Drop(index); }")]
-    [InlineData("readonly ManualResetEventSlim _idle = new(); public void Compact(long index) { _idle.Wait(); Drop(index); }")]
+    [InlineData(
+        "readonly ManualResetEventSlim _idle = new(); public void Compact(long index) { _idle.Wait(); Drop(index); }"
+    )]
     [InlineData("public async Task CompactAsync(long index, Task applied) { await applied; Drop(index); }")]
     [InlineData("public void Compact(long index) { var entry = _entries[index]; Drop(index); entry.Data = []; }")]
-    [InlineData(Compact + "} public class Janitor(Log log) { public long Applied; public void Run() => log.Compact(Applied);")]
-    [InlineData(Compact + "} public class Janitor(Log log) { public void Run(Stream state) { log.Apply(state); log.Compact(1); }")]
+    [InlineData(
+        Compact + "} public class Janitor(Log log) { public long Applied; public void Run() => log.Compact(Applied);"
+    )]
+    [InlineData(
+        Compact
+            + "} public class Janitor(Log log) { public void Run(Stream state) { log.Apply(state); log.Compact(1); }"
+    )]
     public async Task EvictionThatMaySpareTheEntry_IsUndecided(string eviction) =>
         Assert.Equal("MT5001", await FindingsAtQueueAsync(Commit + eviction));
 
     [Theory]
     [InlineData(Commit)]
-    [InlineData(Commit + "public void Compact(long index) { while (_toApply.Count > 0) Apply(Stream.Null); Drop(index); }")]
-    [InlineData(Compact + "[CountsMemory] long _queued; public void Commit(long index) { var entry = _entries[index]; _toApply.Enqueue(entry); _queued += entry.Data.Length; }")]
-    [InlineData(Compact + "[CountsMemory] long _queued; public void Put(long index, byte[] data) { Entry entry = new(index, data); _entries.Add(index, entry); _bytes += data.Length; _toApply.Enqueue(entry); _queued += data.Length; }")]
+    [InlineData(
+        Commit + "public void Compact(long index) { while (_toApply.Count > 0) Apply(Stream.Null); Drop(index); }"
+    )]
+    [InlineData(
+        Compact
+            + "[CountsMemory] long _queued; public void Commit(long index) { var entry = _entries[index]; _toApply.Enqueue(entry); _queued += entry.Data.Length; }"
+    )]
+    [InlineData(
+        Compact
+            + "[CountsMemory] long _queued; public void Put(long index, byte[] data) { Entry entry = new(index, data); _entries.Add(index, entry); _bytes += data.Length; _toApply.Enqueue(entry); _queued += data.Length; }"
+    )]
     public async Task QueueThatEndsWithItsEntries_OrHasACount_GetsNoFinding(string members) =>
         Assert.Equal("", await FindingsAtQueueAsync(members));
 
@@ -57,7 +82,12 @@ public sealed class OwnCacheTests
     [InlineData("Dictionary<int, byte[]>", "_kept[id] = old;", "_kept.Remove(0);", "Uncounted")]
     [InlineData("Stack<byte[]>", "_kept.Push(old);", "_kept.Pop();", "Undecided")]
     [InlineData("Dictionary<int, Stack<byte[]>>", "_kept[old.Length].Push(old);", "_kept.Remove(0);", "Undecided")]
-    public void SubtractedEntry_IsUncounted_UnlessItMayBeInAFreeList(string type, string store, string removal, string state)
+    public void SubtractedEntry_IsUncounted_UnlessItMayBeInAFreeList(
+        string type,
+        string store,
+        string removal,
+        string state
+    )
     {
         var worst = WorstStateIn(
             $$"""
@@ -83,7 +113,10 @@ public sealed class OwnCacheTests
     public async Task CopyThatTheCacheKeeps_IsAnOrdinaryHolder(string copy, string id) =>
         Assert.Equal(
             id,
-            await FindingsAtAsync("_outbox", Log($"readonly Queue<byte[]> _outbox = []; public void Send() => _outbox.Dequeue(); {copy}"))
+            await FindingsAtAsync(
+                "_outbox",
+                Log($"readonly Queue<byte[]> _outbox = []; public void Send() => _outbox.Dequeue(); {copy}")
+            )
         );
 
     [Fact]
@@ -159,7 +192,12 @@ public sealed class OwnCacheTests
     [InlineData("", "LendsMemory(GrowingOnly = true) ; Blocks._blocks", true, "MT1010")]
     [InlineData("", "LendsMemory(GrowingOnly = true) ; Blocks._blocks", false, "")]
     [InlineData("", null, true, "")]
-    public async Task PrivateStorageField_LendsToProjectsThatFollowIt(string attribute, string? line, bool follows, string id)
+    public async Task PrivateStorageField_LendsToProjectsThatFollowIt(
+        string attribute,
+        string? line,
+        bool follows,
+        string id
+    )
     {
         var storage = new TestProject(
             "Storage",
@@ -239,9 +277,7 @@ public sealed class OwnCacheTests
     private static async Task<string> FindingsAtAsync(string field, string source)
     {
         var project = Project("App", source);
-        Assert.DoesNotContain(project.GetDiagnostics(Token), problem =>
-            problem.Severity == DiagnosticSeverity.Error
-        );
+        Assert.DoesNotContain(project.GetDiagnostics(Token), problem => problem.Severity == DiagnosticSeverity.Error);
         var findings = await AllAnalyzers.RunAsync(project, new([]));
         return string.Join(' ', findings.Where(finding => finding.Code() == field).Select(finding => finding.Id));
     }

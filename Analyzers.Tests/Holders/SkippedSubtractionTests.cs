@@ -14,7 +14,9 @@ public sealed class SkippedSubtractionTests
     [InlineData($"if (!peer.CanWrite) return; {Guarded}")]
     [InlineData($"if (!peer.CanWrite) throw new IOException(); {Guarded}")]
     [InlineData($"try {{ {Send} {Subtract} }} catch (IOException) {{ }}")]
-    [InlineData($"try {{ {Send} }} catch (IOException error) {{ throw new InvalidOperationException(\"\", error); }} {Subtract}")]
+    [InlineData(
+        $"try {{ {Send} }} catch (IOException error) {{ throw new InvalidOperationException(\"\", error); }} {Subtract}"
+    )]
     public async Task PathAroundTheSubtraction_IsOneWarning_WithEachKindOfLender(string rest)
     {
         Assert.Equal("MT2001", await FindingsAsync(rest));
@@ -28,7 +30,9 @@ public sealed class SkippedSubtractionTests
     [InlineData($"try {{ {Send} }} catch (IOException) {{ return; }} finally {{ {Subtract} }}")]
     [InlineData($"if (!peer.CanWrite) {{ {Subtract} return; }} {Guarded}")]
     [InlineData($"if (copy.Length == 0) return; {Guarded}")]
-    [InlineData($"try {{ {Send} }} catch {{ {Subtract} throw; }} }} public void Acknowledge(int size) {{ trace.Subtract(size);")]
+    [InlineData(
+        $"try {{ {Send} }} catch {{ {Subtract} throw; }} }} public void Acknowledge(int size) {{ trace.Subtract(size);"
+    )]
     public async Task SubtractionOnEachPath_GetsNoFinding(string rest) => Assert.Equal("", await FindingsAsync(rest));
 
     [Theory]

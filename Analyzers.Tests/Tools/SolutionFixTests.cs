@@ -203,6 +203,29 @@ public sealed partial class SolutionFixTests : IDisposable
     }
 
     [Fact]
+    public async Task SkippedSubtraction_OfBytesThatThePathsDoNotFollow_IsRefused()
+    {
+        const string Sender = """
+            public interface IBlobs { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
+            public sealed class Sender(IBlobs blobs, MemoryTrace trace, Stream peer)
+            {
+                public async Task SendAsync()
+                {
+                    var copy = blobs.Get(1).ToArray();
+                    trace.Add(copy.Length);
+                    try { await peer.WriteAsync(copy); trace.Subtract(copy.Length); } catch (IOException) { }
+                }
+            }
+            """;
+        _solution.Add("App", Sender);
+
+        var result = await FixAsync();
+
+        Assert.Empty(result.Files);
+        Assert.Contains("Move the subtraction into a 'finally' block", ReportOf(result));
+    }
+
+    [Fact]
     public async Task Count_ThatWouldHideAWarningInAnotherFile_IsRefused()
     {
         const string Link = """

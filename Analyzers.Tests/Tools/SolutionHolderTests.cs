@@ -40,6 +40,34 @@ public sealed class SolutionHolderTests : IDisposable
         Assert.Equal("Adapter", Assert.Single(result.Projects, project => project.Findings.Count > 0).Name);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task SkippedSubtraction_IsShownOnce_AndABaselineAcceptsIt(bool hasProjectAbove)
+    {
+        const string Sender = """
+            public interface IPages { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
+            public class Sender(IPages pages, MemoryTrace trace, Stream peer)
+            {
+                public async Task SendAsync()
+                {
+                    var copy = pages.Get(1).ToArray();
+                    trace.Add(copy.Length);
+                    try { await peer.WriteAsync(copy); trace.Subtract(copy.Length); } catch (IOException) { }
+                }
+            }
+            """;
+
+        var result = await CheckAsync(Projects());
+        Assert.Equal("MT2001", Assert.Single(result.Findings).Rule.Id);
+
+        Baseline.Write(result);
+        Assert.DoesNotContain((await CheckAsync(Projects())).Findings, finding => finding.IsWarningOrError);
+
+        LoadedProject[] Projects() =>
+            Load("Core", Sender) is var core && hasProjectAbove ? [core, Load("App", "", core)] : [core];
+    }
+
     [Fact]
     public async Task UndecidedField_IsShownOnce_IfAProjectAboveHasAShorterChain()
     {

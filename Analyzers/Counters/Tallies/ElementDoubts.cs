@@ -17,7 +17,8 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
         FailsTestOfUpdates() ? Remedy.SplitCollection.For("the size of the element is counted only if it passes a test")
         : MayBeOfOtherClass() ? Remedy.ShareSize.For("the size of the element depends on its class")
         : MayBeMissing() ? Remedy.LookUpKey.For("a null value may only mean that its key is missing")
-        : MayBeSubtractedAlready() ? Remedy.ChangeBoth.For("the element may have been subtracted when it lost its bytes")
+        : MayBeSubtractedAlready()
+            ? Remedy.ChangeBoth.For("the element may have been subtracted when it lost its bytes")
         : null;
 
     /// <summary>

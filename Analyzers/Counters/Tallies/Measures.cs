@@ -87,7 +87,9 @@ internal static class Measures
         foreach (var sample in samples)
         {
             var together = groups.FindAll(group =>
-                sample.Changes.Exists(change => (HasOwnSize(change) || IsInTableOfSizes(change)) && group.Contains(change.Collection))
+                sample.Changes.Exists(change =>
+                    (HasOwnSize(change) || IsInTableOfSizes(change)) && group.Contains(change.Collection)
+                )
             );
             groups =
                 together.Count < 2

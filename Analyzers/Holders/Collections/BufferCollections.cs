@@ -98,7 +98,9 @@ internal sealed class BufferCollections
 
     private bool FeedsStorage(AccessSlot place, AccessSlot storage) =>
         Graphs
-            .Closure(_graph.ValuesOf(storage), value => value.In.Where(edge => edge.PassesObject).Select(edge => edge.From))
+            .Closure(_graph.ValuesOf(storage), value =>
+                value.In.Where(edge => edge.PassesObject).Select(edge => edge.From)
+            )
             .Exists(value => value.In.Exists(edge => edge.Kind == EdgeKind.Load && edge.Slot == place));
 
     /// <summary>A collection of entries only links them if their cache can take one out. Otherwise it keeps them after their eviction.</summary>

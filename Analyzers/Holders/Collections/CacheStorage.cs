@@ -21,10 +21,7 @@ internal static class CacheStorage
     }
 
     /// <summary>The fields that some lenders return from, and that have no watch. Each says whether its cache counts itself.</summary>
-    public static List<(ISymbol Field, bool IsCounted)> UnwatchedOf(
-        IReadOnlyList<ISymbol> lenders,
-        FlowGraph graph
-    )
+    public static List<(ISymbol Field, bool IsCounted)> UnwatchedOf(IReadOnlyList<ISymbol> lenders, FlowGraph graph)
     {
         var (caches, watches) = (DeclaredIn(graph), new FieldWatches(graph));
 

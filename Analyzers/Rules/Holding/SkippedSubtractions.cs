@@ -13,7 +13,11 @@ internal static class SkippedSubtractions
     /// <param name="holders">All holders.</param>
     /// <param name="isWanted">Selects the files.</param>
     /// <param name="pathFindings">What the other rules show in a file.</param>
-    public static IEnumerable<Diagnostic> In(IEnumerable<Holder> holders, Func<SyntaxTree, bool> isWanted, Func<SyntaxTree, IEnumerable<Finding>> pathFindings) =>
+    public static IEnumerable<Diagnostic> In(
+        IEnumerable<Holder> holders,
+        Func<SyntaxTree, bool> isWanted,
+        Func<SyntaxTree, IEnumerable<Finding>> pathFindings
+    ) =>
         from holder in holders
         from store in holder.Stores
         where store.Verdict.OpenCount is { Skip: not null } open && isWanted(open.Addition.SyntaxTree)
@@ -23,7 +27,9 @@ internal static class SkippedSubtractions
 
     private static bool IsAbout(Finding finding, SyntaxNode addition) =>
         finding.Kind == FindingKind.NotReleasedOnEveryPath
-        && finding.Path.Any(step => step.Location.SourceTree == addition.SyntaxTree && step.Location.SourceSpan.OverlapsWith(addition.Span));
+        && finding.Path.Any(step =>
+            step.Location.SourceTree == addition.SyntaxTree && step.Location.SourceSpan.OverlapsWith(addition.Span)
+        );
 
     private static Diagnostic Create(HolderStore store, OpenCount count)
     {

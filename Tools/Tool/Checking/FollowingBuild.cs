@@ -47,7 +47,10 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
         var others = Holders.Holders.Where(holder =>
             !known.Contains((holder.Location, holder.State == HolderState.Uncounted))
         );
-        return Holders.For(others, default);
+        var skipped = Holders
+            .SkippedSubtractionsIn(_ => true, default)
+            .Where(finding => !known.Contains((finding.Location, AnalyzerRules.IsFault(finding))));
+        return Holders.For(others, default).Concat(skipped);
     }
 
     /// <summary>A checked project can differ from the referenced compilation, because it may lack its baseline.</summary>

@@ -136,7 +136,11 @@ internal static class MapBuilder
             .OrderBy(counter => counter.Name, StringComparer.Ordinal);
 
     private static ISymbol CacheOf(ISymbol source) =>
-        (source is IMethodSymbol { IsExtensionMethod: true } extension ? extension.Parameters[0].Type : source.ContainingType).OriginalDefinition;
+        (
+            source is IMethodSymbol { IsExtensionMethod: true } extension
+                ? extension.Parameters[0].Type
+                : source.ContainingType
+        ).OriginalDefinition;
 
     private static SourceRange? PlaceOf(ISymbol symbol) => symbol.Locations.Select(SourceRange.Of).FirstOrDefault();
 }

@@ -36,7 +36,11 @@ internal sealed class CacheStores(
         );
         var isInsertion = chain.Payload.IsCopy || (entersStorage && !movesWithinTier);
         return stores.SiblingsOf(chain).Prepend(chain).Any(IsCountedInTier)
-            || (!isInsertion && !BringsOtherEntries(chain, tier) && _hasCount.GetOrCompute(tier, _ => stores.Foreign.Any(IsCountedInTier)));
+            || (
+                !isInsertion
+                && !BringsOtherEntries(chain, tier)
+                && _hasCount.GetOrCompute(tier, _ => stores.Foreign.Any(IsCountedInTier))
+            );
 
         bool IsCountedInTier(Chain store) =>
             stores.Foreign.Contains(store)

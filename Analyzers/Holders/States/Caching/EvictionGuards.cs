@@ -96,8 +96,8 @@ internal sealed class EvictionGuards(
                 operation,
                 code
             ),
-            IParameterReferenceOperation { Parameter: var parameter } when CapturedParameters.FieldOf(parameter) is not null =>
-                IsForeignState(parameter, operation, code),
+            IParameterReferenceOperation { Parameter: var parameter }
+                when CapturedParameters.FieldOf(parameter) is not null => IsForeignState(parameter, operation, code),
             _ => false,
         };
 
@@ -180,7 +180,10 @@ internal sealed class EvictionGuards(
     {
         var isNeverAssigned =
             slot.IsReadOnly
-            || slot.Field is IFieldSymbol { IsConst: true } or IPropertySymbol { SetMethod.IsInitOnly: true } or IParameterSymbol;
+            || slot.Field
+                is IFieldSymbol { IsConst: true }
+                    or IPropertySymbol { SetMethod.IsInitOnly: true }
+                    or IParameterSymbol;
         var hasNoState =
             PlainTypes.IsScalar(shape.Type)
             || shape.Kind is ShapeKind.Object or ShapeKind.Text or ShapeKind.Any

@@ -28,7 +28,9 @@ internal sealed class Evictions(
 
     /// <summary>The functions that put an entry into the storage.</summary>
     public HashSet<FlowFunction> Inserters =>
-        field ??= [.. storage.SelectMany(graph.ValuesOf).Select(value => value.Function).Where(code => !code.IsConstructor)];
+        field ??= [
+            .. storage.SelectMany(graph.ValuesOf).Select(value => value.Function).Where(code => !code.IsConstructor),
+        ];
 
     /// <summary>Whether some call into the cache subtracts an entry, and removes nothing from another of its collections.</summary>
     public bool CanLeaveEntryIn(AccessSlot collection)

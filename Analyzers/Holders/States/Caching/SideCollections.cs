@@ -33,14 +33,17 @@ internal sealed class SideCollections(
         from storage in caches.Storage.Select(stored => stored.Key)
         where caches.IsStorage(storage) && caches.IsCollection(storage)
         from side in storage.Field!.ContainingType.GetMembers().OfType<IFieldSymbol>().Select(AccessSlot.Of)
-        where graph.Shapes.Has(graph.Shapes.Of(side.Type!), ShapeKind.Bytes) && caches.StorageBeside(side).Contains(storage)
+        where
+            graph.Shapes.Has(graph.Shapes.Of(side.Type!), ShapeKind.Bytes)
+            && caches.StorageBeside(side).Contains(storage)
         where StandingOf(side) is { MayOutlive: true, OuterSubtraction: null } && !fields.IsEmptiedAtSubtraction(side)
         from entry in ObjectsIn(side).Intersect(ObjectsIn(storage))
         where !entry.In.Exists(edge => edge.PassesObject) && counts.AdditionsIn(entry.Function).Count() <= 1
         select (storage, side, entry);
 
     /// <summary><c>trace.Subtract(log.TakeNext().Length)</c>: the users of the cache may keep the count of the holder.</summary>
-    public SyntaxNode? OuterSubtractionOf(Chain chain) => NeedsOwnCount(chain) ? StandingOf(chain).OuterSubtraction : null;
+    public SyntaxNode? OuterSubtractionOf(Chain chain) =>
+        NeedsOwnCount(chain) ? StandingOf(chain).OuterSubtraction : null;
 
     /// <summary>The code that may keep evictions away from the entries in the holder. Null if there is none, or if they need none.</summary>
     public SyntaxNode? GuardOf(Chain chain)
@@ -61,7 +64,9 @@ internal sealed class SideCollections(
 
     private bool LeavesStorage(Chain chain) =>
         fields.MayEnd(chain)
-        || caches.StorageBeside(chain.Arrival).Exists(storage => chain.Functions.Any(code => removals.Removes(code, storage)));
+        || caches
+            .StorageBeside(chain.Arrival)
+            .Exists(storage => chain.Functions.Any(code => removals.Removes(code, storage)));
 
     /// <summary>A dictionary of lists may have free buffers by their size.</summary>
     private bool IsLookupTable(AccessSlot? holder) =>

@@ -68,7 +68,13 @@ internal sealed class StorageExits(
             && !caches.IsPartOf(cache, other.ReceiverType)
         );
         var isOwnField = caches.Storage.Contains(field) || caches.IsInCache(field) || caches.IsInEntry(field);
-        return call is null || isOwnField || caches.MakesTrackedCopy(call.Call!.Method, cache) || removals.IsEmptiedBy(field, cache) ? null : call.Syntax;
+        return
+            call is null
+            || isOwnField
+            || caches.MakesTrackedCopy(call.Call!.Method, cache)
+            || removals.IsEmptiedBy(field, cache)
+            ? null
+            : call.Syntax;
     }
 
     /// <summary><c>_bytes -= old.Length; _free.Push(old);</c></summary>
@@ -108,7 +114,9 @@ internal sealed class StorageExits(
         // Whatever is read from an annotated field is lent, also if the cache copies it into the buffer of its caller.
         var isFilledIn =
             ((SourceScope)chain.Start).Source.Field is not null
-            && chain.Links.Any(link => link is { Call: not null, Step.CalleeExit: null, Step.Payload.Write: not null } && !IsIn(cache, link));
+            && chain.Links.Any(link =>
+                link is { Call: not null, Step.CalleeExit: null, Step.Payload.Write: not null } && !IsIn(cache, link)
+            );
         return !IsIn(cache, chain.Store) && (isReturned || isPassed || isFilledIn);
     }
 

@@ -43,7 +43,9 @@ internal sealed class Tiers(FlowGraph graph, Caches caches)
 
     /// <summary><c>favorites.Put(id, covers.Get(id))</c>: the bytes of another cache are not cached again if nothing counts them there.</summary>
     private bool IsUncountedSecondCache(INamedTypeSymbol cache, ITypeSymbol origin) =>
-        !caches.IsPartOf(cache, origin) && !graph.Shapes.Of(cache).MayBe(origin) && !_counts.GetOrCompute(cache, _ => Counts(cache));
+        !caches.IsPartOf(cache, origin)
+        && !graph.Shapes.Of(cache).MayBe(origin)
+        && !_counts.GetOrCompute(cache, _ => Counts(cache));
 
     /// <summary>Whether a class has a counter, a trace or a budget, itself or in an object that it refers to.</summary>
     private bool Counts(INamedTypeSymbol cache) =>

@@ -126,7 +126,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             .Concat(function.SinksOf(SinkKind.Dispose).Where(MayEndReservation))
             .Select(subtraction => subtraction.Sink!.Syntax)
             .Concat(
-                HelperCalls(function).Where(call => SinksBehind(call, SinkKind.Subtract).Any()).Select(call => call.Syntax)
+                HelperCalls(function)
+                    .Where(call => SinksBehind(call, SinkKind.Subtract).Any())
+                    .Select(call => call.Syntax)
             );
 
     private static bool AddsNumber(Node addition) =>

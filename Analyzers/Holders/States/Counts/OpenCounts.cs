@@ -13,7 +13,9 @@ internal sealed class OpenCounts(FlowGraph graph, CountTable counts, CountCovera
 
     /// <summary>Null if the count of the holder always ends, or is for other code to end.</summary>
     public OpenCount? Of(Chain wait) =>
-        wait.Arrival.Kind == HolderKind.Await && !EngineChoice.PathsSettleDoubts(wait) && coverage.CountOf(wait) is not null
+        wait.Arrival.Kind == HolderKind.Await
+        && !EngineChoice.PathsSettleDoubts(wait)
+        && coverage.CountOf(wait) is not null
             ? counts
                 .Along(wait)
                 .Where(count => IsOnlyForWait(count, wait))
@@ -44,10 +46,14 @@ internal sealed class OpenCounts(FlowGraph graph, CountTable counts, CountCovera
         var code = count.Function;
         var call = code.Calls.Find(call => call.Syntax == count.Syntax);
         var returnsReservation =
-            call?.Results.Any(result => result?.Shape.Layers.Any(layer => layer.IsAwaitable || layer.Disposal is not null) == true)
-            == true;
+            call?.Results.Any(result =>
+                result?.Shape.Layers.Any(layer => layer.IsAwaitable || layer.Disposal is not null) == true
+            ) == true;
         var givesCountToCaller = code.Outputs.Any(output =>
-            output?.Shape.Contents().Any(content => content.Shape.Kind is not (ShapeKind.Empty or ShapeKind.Container or ShapeKind.Library)) == true
+            output
+                ?.Shape.Contents()
+                .Any(content => content.Shape.Kind is not (ShapeKind.Empty or ShapeKind.Container or ShapeKind.Library))
+            == true
         );
         return !count.IsEnd
             && !returnsReservation

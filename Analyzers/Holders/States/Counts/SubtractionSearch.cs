@@ -19,7 +19,10 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
 
     private List<SyntaxNode> Waits =>
         field ??= [
-            .. _code.SinksOf(SinkKind.Await).Select(wait => wait.Sink!.Syntax).Where(wait => Flow.IsBefore(addition.Syntax, wait)),
+            .. _code
+                .SinksOf(SinkKind.Await)
+                .Select(wait => wait.Sink!.Syntax)
+                .Where(wait => Flow.IsBefore(addition.Syntax, wait)),
         ];
 
     public bool MaySkip() =>
@@ -32,37 +35,45 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
     /// </summary>
     public SyntaxNode? ProvenSkip()
     {
-        var doubts = PointsOf(subtractions.Concat(OtherUses()).Concat(_code.Calls.Where(EndsProcess).Select(call => call.Syntax)));
-        doubts.UnionWith(Reached(Flow.After(addition.Syntax), [], followsExceptions: true).Where(MayAgreeWithAddition));
+        var doubts = PointsOf(
+            subtractions.Concat(OtherUses()).Concat(_code.Calls.Where(EndsProcess).Select(call => call.Syntax))
+        );
+        var later = Graphs.Closure(Flow.After(addition.Syntax), point => point.NextOrHandler);
+        doubts.UnionWith(later.Where(MayAgreeWithAddition));
         if (Waits.Find(wait => IsCaughtAndLeaves(wait, doubts)) is { } failed)
             return failed;
 
         doubts.UnionWith(PointsOf(Waits));
-        return Reached(StartsAfterAddition(), doubts).Find(point => point.Test is not null && Leaves([point], doubts))?.Test!.Syntax;
+        return Reached(StartsAfterAddition(), doubts)
+            .Find(point => point.Test is not null && Leaves([point], doubts))
+            ?.Test!.Syntax;
     }
 
     private IEnumerable<Point> StartsAfterAddition() => Flow.At(addition.Syntax).SelectMany(point => point.Next);
 
+    /// <summary>An exception passes <c>finally</c> blocks on its way to a <c>catch</c> block, and those may subtract.</summary>
     private bool IsCaughtAndLeaves(SyntaxNode wait, HashSet<Point> avoided)
     {
+        var isStillCounted = Reached(StartsAfterAddition(), PointsOf(subtractions)).Intersect(Flow.At(wait)).Any();
         var handlers = Flow.At(wait).Select(point => point.Handler).OfType<Point>();
-        var isCounted = Reached(StartsAfterAddition(), PointsOf(subtractions)).Intersect(Flow.At(wait)).Any();
-        return isCounted && Leaves(Reached(handlers, avoided, followsExceptions: false, entersCatches: false).SelectMany(point => point.Catches), avoided);
+        var unwinding = Graphs.Closure(handlers.Except(avoided), point => Successors(point).Except(point.Catches).Except(avoided));
+        return isStillCounted && Leaves(unwinding.SelectMany(point => point.Catches), avoided);
     }
 
     private bool Leaves(IEnumerable<Point> starts, HashSet<Point> avoided) =>
         Reached(starts, avoided).Exists(point => point == Flow.Graph!.Exit || point == Flow.Graph.Thrown);
 
-    private List<Point> Reached(IEnumerable<Point> starts, HashSet<Point> avoided, bool followsExceptions = false, bool entersCatches = true) =>
-        Graphs.Closure(starts.Except(avoided), point =>
-            (followsExceptions ? point.NextOrHandler : Successors(point)).Except(entersCatches ? [] : point.Catches).Where(next => !avoided.Contains(next))
-        );
+    private List<Point> Reached(IEnumerable<Point> starts, HashSet<Point> avoided) =>
+        Graphs.Closure(starts.Except(avoided), point => Successors(point).Where(next => !avoided.Contains(next)));
 
     private Point[] Successors(Point point) =>
-        point.Test is { } test && _code.Code.Evaluate(test, ValueOf) is { } value ? [point.Next[value ? 0 : 1]] : point.Next;
+        point.Test is { } test && _code.Code.Evaluate(test, ValueOf) is { } value
+            ? [point.Next[value ? 0 : 1]]
+            : point.Next;
 
     private bool? ValueOf(IOperation test) =>
-        IsPresent(test) ?? _code.GuardsOf(addition.Syntax).Find(guard => _code.Code.AreAlike(guard.Test, test))?.Outcome;
+        IsPresent(test)
+        ?? _code.GuardsOf(addition.Syntax).Find(guard => _code.Code.AreAlike(guard.Test, test))?.Outcome;
 
     /// <summary>A flag may say whether the addition has run, and so may a test of the values that have led to it.</summary>
     private bool MayAgreeWithAddition(Point point)
@@ -80,12 +91,15 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
     {
         var operands = CountScopes.OperandsOf(_code, [addition.Syntax]);
         return Flow
-            .Operations.Where(use => Definitions.VariableOf(use) is { } variable && operands.Contains(variable) && !IsCaptured(variable))
+            .Operations.Where(use =>
+                Definitions.VariableOf(use) is { } variable && operands.Contains(variable) && !IsCaptured(variable)
+            )
             .Select(use => use.Syntax)
             .Where(use => !Waits.Exists(wait => wait.Contains(use)))
             .Concat(counts.SubtractionsIn(_code));
 
-        static bool IsCaptured(ISymbol variable) => variable is IParameterSymbol parameter && CapturedParameters.FieldOf(parameter) is not null;
+        static bool IsCaptured(ISymbol variable) =>
+            variable is IParameterSymbol parameter && CapturedParameters.FieldOf(parameter) is not null;
     }
 
     private static bool EndsProcess(FlowCall call) => call.Method.HasAttribute("DoesNotReturnAttribute");

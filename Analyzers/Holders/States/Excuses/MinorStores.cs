@@ -40,7 +40,9 @@ internal sealed class MinorStores(
 
     /// <summary><c>_ = Task.Run(() => _queue.Enqueue(copy));</c>: the field gets the finding.</summary>
     public bool IsTaskThatStores(Chain chain) =>
-        chain.Arrival.Kind == HolderKind.Task && stores.SiblingsInside(chain).Any(HasCountOrFinding) && !CountTiming.IsScheduled(chain);
+        chain.Arrival.Kind == HolderKind.Task
+        && stores.SiblingsInside(chain).Any(HasCountOrFinding)
+        && !CountTiming.IsScheduled(chain);
 
     public bool HasInnerHolder(Chain chain) =>
         (chain.Arrival.Kind is HolderKind.Field or HolderKind.Task || IsPlainAwait(chain))

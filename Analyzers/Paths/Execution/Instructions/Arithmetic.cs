@@ -31,14 +31,18 @@ internal static class Arithmetic
     /// In <c>file.Position - start</c>, the path may have one value for both reads of the property. The program would not compute that
     /// difference if it were always zero, so a counter must not rest on it.
     /// </summary>
-    public static Value Subtract(PathRun path, Value left, Value right)
-    {
-        var isDifferenceOfReads =
-            left is Symbol { Field: not null, Parent: { } source } && left == right && source.Has(TypeTraits.Library);
-        return isDifferenceOfReads && path.Explorer.Options.Counter is { } scope && !scope.MayDecideCount(path.State, ((Symbol)left).Parent!) && !((Symbol)left).Parent!.Has(TypeTraits.Array | TypeTraits.View)
+    public static Value Subtract(PathRun path, Value left, Value right) =>
+        left == right && MayChangeUnseen(path, left)
             ? Symbol.Unknown(path.DoubtHere(Remedy.KeepAmount.For("it is not known how much this property has changed")))
             : Bounded(path, left.Minus(right));
-    }
+
+    /// <summary>The check of a counter presumes that calls leave the properties of library objects as they are.</summary>
+    private static bool MayChangeUnseen(PathRun path, Value number) =>
+        path.Explorer.Options.Counter is { } scope
+        && number is Symbol { Field: not null, Parent: { } owner }
+        && owner.Has(TypeTraits.Library)
+        && !owner.Has(TypeTraits.Array | TypeTraits.View)
+        && !scope.MayDecideCount(path.State, owner);
 
     public static Value Multiply(PathRun path, Value left, Value right) =>
         left.IsConstant ? Bounded(path, right.Times(left.Offset))
