@@ -54,10 +54,14 @@ internal static class HolderWatch
             .OrderBy(above => above.AssemblyName, StringComparer.Ordinal)
             .Prepend(project)
             .FirstOrDefault(one => BuildProperties.IsForNativeAot(one.AnalyzerOptions));
-        return native is not null ? $"{native.AssemblyName} is for Native AOT. Use a counter with a gauge."
-            : BuildProperties.FixesOnlyAttributes(project.AnalyzerOptions) ? "MemTraceFixes allows only attributes."
-            : null;
+        return native is not null
+            ? $"{native.AssemblyName} is for Native AOT. Use a counter with a gauge."
+            : SettingAgainstCode(project);
     }
+
+    /// <summary>Why no fix may write code in a project, or null.</summary>
+    public static string? SettingAgainstCode(Project project) =>
+        BuildProperties.FixesOnlyAttributes(project.AnalyzerOptions) ? "MemTraceFixes allows only attributes." : null;
 
     private static SyntaxNode? DeclarationOf(Fault fault) =>
         fault.KindOfHolder == HolderKind.Field

@@ -41,9 +41,13 @@ internal static class WatchEdit
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
             owner + TraceNode.NameOf(field) + KindArgument(field, file, kind)
         );
-        if (registration.ObstacleIn(edit) is { } obstacle)
-            return WithoutOwner(field, values, obstacle, edit, kind);
+        return registration.ObstacleIn(edit) is { } obstacle
+            ? WithoutOwner(field, values, obstacle, edit, kind)
+            : AddToConstructors(registration, edit, declaration);
+    }
 
+    public static SourceEdit AddToConstructors(Registration registration, SourceEdit edit, SyntaxNode declaration)
+    {
         registration.AddToConstructors(edit, declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!);
         return edit.IsPossible || edit.Flaw is not null
             ? edit
@@ -57,7 +61,7 @@ internal static class WatchEdit
     }
 
     /// <summary>A virtual property, or one that only its interface can name, is read through a call that an override may take.</summary>
-    private static bool HasGetterCode(IPropertySymbol property) =>
+    public static bool HasGetterCode(IPropertySymbol property) =>
         !property.IsAutomatic() || property.IsVirtual || !property.CanBeReferencedByName;
 
     /// <summary>Watches the initializer, because <paramref name="obstacle"/> leaves no constructor that could register the owner.</summary>

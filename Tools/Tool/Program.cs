@@ -10,7 +10,7 @@ namespace MemTrace.Tool;
 internal static class Program
 {
     private const string Usage =
-        "Usage: memtrace map|init|check|fix|explain|test [options]. Add --help to list the options.";
+        "Usage: memtrace map|init|check|fix|measure|explain|test [options]. Add --help to list the options.";
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {
@@ -29,6 +29,7 @@ internal static class Program
             new InitCommand(terminal),
             new CheckCommand(terminal),
             new FixCommand(terminal),
+            new MeasureCommand(terminal),
             explain,
             new TestCommand(terminal, [.. args.Skip(end + 1)]),
             new HelpOption(),

@@ -1,9 +1,7 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Collections;
 
@@ -20,34 +18,16 @@ internal static class CacheStorage
         return new(graph, sources, [.. entries.OfType<ValueShape>()]);
     }
 
-    /// <summary>The fields that some lenders return from, and that have no watch. Each says whether its cache counts itself.</summary>
-    public static List<(ISymbol Field, bool IsCounted)> UnwatchedOf(
-        IReadOnlyList<IMethodSymbol> lenders,
-        FlowGraph graph
-    )
+    /// <summary>The fields in the source that have the entries of a cache.</summary>
+    public static List<AccessSlot> FieldsIn(FlowGraph graph)
     {
-        var (caches, watches) = (DeclaredIn(graph), new FieldWatches(graph));
-
-        // A lender that forwards another one returns from the storage of that one too.
-        var storage = Graphs
-            .Closure(lenders.SelectMany(BodiesOf), body => body.Forwarded.SelectMany(call => BodiesOf(call.Method)))
-            .SelectMany(body => body.Fields)
-            .Distinct()
-            .Where(slot => caches.IsStorage(slot) && caches.HasData(slot) && graph.Shapes.HasSource(slot.Field!))
-            .ToList();
-        var counts = new CollectionCounts(graph, storage, new(graph, stores: []));
+        var caches = DeclaredIn(graph);
         return
         [
-            .. from slot in storage
-            where !watches.HasCallFor(slot)
-            let isMeasured = storage.Exists(other => other.IsBeside(slot) && counts.Of(other) is not null)
-            select (slot.Field!, isMeasured || HasCounter(slot.Field!.ContainingType)),
+            .. from stored in caches.Storage
+            let slot = stored.Key
+            where caches.IsStorage(slot) && caches.HasData(slot) && graph.Shapes.HasSource(slot.Field!)
+            select slot,
         ];
-
-        IEnumerable<LenderBody> BodiesOf(IMethodSymbol lender) =>
-            caches.Bodies.Where(body => SymbolFacts.Same(body.Source.Method, lender));
-
-        bool HasCounter(INamedTypeSymbol cache) =>
-            cache.GetMembers().Any(member => graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);
     }
 }

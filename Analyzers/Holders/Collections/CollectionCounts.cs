@@ -31,6 +31,9 @@ internal sealed class CollectionCounts
         ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place))
         ?? TotalOf(place);
 
+    /// <summary>Each count that gets a size from the collection, also one that does not cover it.</summary>
+    public IEnumerable<Count> AllOf(AccessSlot place) => _ofContent.OfContent(place).Concat(AdditionsOf(place));
+
     private Count? TotalOf(AccessSlot place) =>
         (
             _ofContent.TotalsOf(place).Any()

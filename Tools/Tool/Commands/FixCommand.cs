@@ -1,6 +1,6 @@
 using System.CommandLine;
-using MemTrace.Tool.Checking;
 using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Commands;
@@ -19,8 +19,13 @@ internal sealed class FixCommand : Command
     };
     private readonly Option<bool> _watch = new("--watch")
     {
-        Description = "Watch each field that has no exact fix, and the storage of its cache.",
+        Description = "Watch each field that has no exact fix, and put each cache into the trace.",
         Arity = ArgumentArity.Zero,
+    };
+    private readonly Option<string[]> _measured = new("--measured")
+    {
+        Description = "Change only the caches, and the large fields in this JSON report of 'measure'. May be repeated.",
+        HelpName = "FILE",
     };
     private readonly Option<bool> _includeBaseline = new("--include-baseline")
     {
@@ -33,7 +38,7 @@ internal sealed class FixCommand : Command
     {
         _terminal = terminal;
         Array.ForEach<Option>(
-            [_dryRun, _watch, _includeBaseline, .. _settings.All, _settings.BufferCollections, _sourceRoot],
+            [_dryRun, _watch, _measured, _includeBaseline, .. _settings.All, _settings.BufferCollections, _sourceRoot],
             Add
         );
         _load = new(this, selectsProjects: true);
@@ -47,10 +52,15 @@ internal sealed class FixCommand : Command
             _settings.Read(parsed),
             _sourceRoot.Read(parsed)
         );
+        List<StoredReport> measurements = [.. (parsed.GetValue(_measured) ?? []).Select(JsonHeapReport.Read)];
+        if (measurements is not [] && parsed.GetValue(_watch))
+            throw new BadInputException("--watch changes each warned field, and --measured only the large ones. Choose one.");
+
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
         var result = await new SolutionFix(settings, _terminal)
         {
             Watches = parsed.GetValue(_watch),
+            Measurements = measurements,
             IncludesBaseline = parsed.GetValue(_includeBaseline),
         }.RunAsync(solution.File.Folder, solution.Projects);
         _terminal.HideProgress();
@@ -68,6 +78,6 @@ internal sealed class FixCommand : Command
             report.WriteLine(substitution);
         if (result.Check.Scope is { } scope)
             report.WriteLine(scope.Summary);
-        return result.Check.ExitCodeFor(FailOn.Warning);
+        return result.ExitCode;
     }
 }

@@ -7,9 +7,10 @@ internal static class FixReport
 {
     public static void Write(FixResult result, string folder, bool isDryRun, TextWriter output)
     {
-        foreach (var (warning, reason) in result.Left)
+        var left = result.LeftHolders ?? result.Left.Select(one => (Words.Brief(one.Warning, folder), one.Reason));
+        foreach (var (subject, reason) in left)
         {
-            output.WriteLine(Words.Printable(Words.Brief(warning, folder)));
+            output.WriteLine(Words.Printable(subject));
             output.WriteLine($"  Not fixed: {Words.Printable(reason)}");
             output.WriteLine();
         }

@@ -16,7 +16,11 @@ internal sealed class HolderMapper(HolderFindings findings)
             NameOf(holder),
             SourceRange.Of(holder.Location),
             [.. stores.Select(store => Describe(holder, store)).OrderBy(store => store.State.Rank)]
-        );
+        )
+        {
+            Kind = holder.Kind,
+            Symbol = holder.Symbol,
+        };
 
     private static string NameOf(Holder holder) =>
         holder.Kind switch
@@ -59,7 +63,10 @@ internal sealed class HolderMapper(HolderFindings findings)
             $"{(store.IsCopy ? "Copied bytes" : "Bytes")} from '{MemberWords.Of(store.Source)}': {HolderDiagnostic.ReasonOf(verdict)}.",
             verdict.Counter is { } counter ? MemberWords.Of(counter) : null,
             [.. steps]
-        );
+        )
+        {
+            CounterSymbol = verdict.Counter,
+        };
     }
 
     /// <summary>No check shows a holder in generated code.</summary>

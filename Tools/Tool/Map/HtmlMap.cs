@@ -8,7 +8,8 @@ namespace MemTrace.Tool.Map;
 /// <summary>The map as one page that loads nothing. A cache has one branch for each state, so many holders need no more lines.</summary>
 internal sealed class HtmlMap(MemoryMap map)
 {
-    public string Render()
+    /// <param name="lead">A section before the caches.</param>
+    public string Render(PageSection? lead = null)
     {
         var script = Resource("map.js");
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)));
@@ -16,6 +17,7 @@ internal sealed class HtmlMap(MemoryMap map)
             .Caches.SelectMany(cache => cache.Holders)
             .Concat(map.Collections)
             .Select(holder => holder.State)
+            .Concat(lead?.States ?? [])
             .Distinct()
             .OrderBy(state => state.Rank);
         Html page = $"""
@@ -33,7 +35,7 @@ internal sealed class HtmlMap(MemoryMap map)
               <nav>{states.Select(
                 Filter
             )}<input type="search" placeholder="Name or file" aria-label="Filter by name or file"></nav>
-              {map.Caches.Select(Cache)}
+              {lead?.Markup}{map.Caches.Select(Cache)}
               {(map.Collections.Count > 0 ? Collections() : null)}
               <p id="no-match" hidden>No holder matches.</p>
               {(map.Counters.Count > 0 ? Counters() : null)}
@@ -45,6 +47,9 @@ internal sealed class HtmlMap(MemoryMap map)
             """;
         return page.ToString();
     }
+
+    /// <summary>The chains of a holder, for the side panel.</summary>
+    public IEnumerable<Html> StoresOf(MapHolder holder) => holder.Stores.Select(Store);
 
     private Html Notes() =>
         map.FoldsNotes
@@ -99,7 +104,7 @@ internal sealed class HtmlMap(MemoryMap map)
             </button>
             <template><h2>{Name(holder.Name)}</h2><small>{map.PositionOf(holder.Place)}</small>
               <p><strong>Next:</strong> {holder.State.NextStep}</p>
-              {holder.Stores.Select(Store)}
+              {StoresOf(holder)}
             </template>
             """;
 
@@ -122,7 +127,7 @@ internal sealed class HtmlMap(MemoryMap map)
     }
 
     /// <summary>A long name wraps before a dot.</summary>
-    private static IEnumerable<Html> Name(string name) =>
+    public static IEnumerable<Html> Name(string name) =>
         name.Split('.').Select((part, index) => index == 0 ? Html.Of($"{part}") : Html.Of($"<wbr>.{part}"));
 
     /// <summary>A browser computes the hash of a script after it has normalized the line ends.</summary>
@@ -132,3 +137,7 @@ internal sealed class HtmlMap(MemoryMap map)
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 }
+
+/// <param name="Markup">A <c>section</c> with the classes that the page's script selects and filters.</param>
+/// <param name="States">Those of its holders.</param>
+internal sealed record PageSection(Html Markup, IEnumerable<MapState> States);

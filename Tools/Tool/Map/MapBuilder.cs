@@ -14,10 +14,24 @@ namespace MemTrace.Tool.Map;
 /// <summary>Runs the holder analysis on a solution, and groups the holders by their caches.</summary>
 internal static class MapBuilder
 {
-    public static MemoryMap Build(CompiledSolution solution, string name, string folder)
+    public static MemoryMap Build(CompiledSolution solution, string name, string folder) =>
+        Build(solution, name, folder, out _);
+
+    /// <summary>Also returns the analysis, whose symbols the map has.</summary>
+    public static MemoryMap Build(CompiledSolution solution, string name, string folder, out HolderFindings found)
     {
         var input = MapInput.Of(solution.Targets);
-        var found = SolutionHolders.Analyze(input.Projects);
+        found = SolutionHolders.Analyze(input.Projects);
+        var map = Build(found, name, folder);
+        return map with
+        {
+            Notes = [.. solution.Notes, .. input.Notes, .. map.Notes],
+            IsComplete = solution.IsComplete && map.IsComplete,
+        };
+    }
+
+    public static MemoryMap Build(HolderFindings found, string name, string folder)
+    {
         var (linked, holders) = (found.Projects, AllHolders.Of(found, out var failure));
         var collections = new CollectionFindings(found, linked.Projects, default);
         var caches = CachesOf(linked, holders, new(found))
@@ -26,7 +40,7 @@ internal static class MapBuilder
             .ThenBy(cache => cache.Name, StringComparer.Ordinal)
             .ToList();
 
-        List<string> notes = [.. solution.Notes, .. input.Notes, .. LenderNotes.Of(found).Distinct()];
+        List<string> notes = [.. LenderNotes.Of(found).Distinct()];
         if (collections.Failure is { } reason)
             notes.Add($"The map has no collections of buffers: {reason}.");
         if (failure is not null)
@@ -41,7 +55,7 @@ internal static class MapBuilder
             caches,
             [.. CountersOf(linked)],
             notes,
-            solution.IsComplete && (failure ?? collections.Failure) is null
+            (failure ?? collections.Failure) is null
         )
         {
             Collections = [.. CollectionsOf(collections)],
@@ -68,9 +82,15 @@ internal static class MapBuilder
                     $"{place.TypeName}: {HolderDiagnostic.ReasonOf(place.Verdict)}.",
                     place.Verdict.Counter is { } counter ? MemberWords.Of(counter) : null,
                     declaration is null ? [] : [new(declaration, "it is declared here")]
-                ),
+                )
+                {
+                    CounterSymbol = place.Verdict.Counter,
+                },
             ]
-        );
+        )
+        {
+            Symbol = place.Symbol,
+        };
 
     /// <summary>An <c>await</c> is one holder for each value that it holds. The map shows it once. In each state, the holders that can grow come first.</summary>
     private static IEnumerable<MapCache> CachesOf(

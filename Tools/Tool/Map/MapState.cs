@@ -59,6 +59,18 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
     public static MapState Minor { get; } =
         new(6, "minor", "It keeps little, or only for a moment.", "#68717c", TextStyle.Faint);
 
+    /// <summary>Only a measurement has such holders.</summary>
+    public static MapState Unmapped { get; } =
+        new(7, "unmapped", "No bytes of a known cache are seen to get here.", "#b3541e", TextStyle.Yellow)
+        {
+            NextStep =
+                "If it is a cache, annotate it. To put a large field into the trace, write this report as JSON and run 'memtrace fix --measured'.",
+        };
+
+    /// <summary>A measurement's row for the bytes that no part of the solution keeps.</summary>
+    public static MapState Library { get; } =
+        new(8, "library", "The .NET libraries or a package keep it.", "#68717c", TextStyle.Faint);
+
     /// <summary>What the user can do about such a holder.</summary>
     public string NextStep { get; private init; } = "There is nothing to do.";
 

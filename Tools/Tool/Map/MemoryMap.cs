@@ -1,5 +1,7 @@
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Reports;
+using Microsoft.CodeAnalysis;
+using HolderKind = MemTrace.Analyzers.Holders.Solving.HolderKind;
 
 namespace MemTrace.Tool.Map;
 
@@ -77,6 +79,11 @@ internal sealed record MapHolder(string Name, SourceRange? Place, IReadOnlyList<
 {
     public MapState State => Stores[0].State;
 
+    public HolderKind Kind { get; init; }
+
+    /// <summary>The field, or the member that has the task or the <c>await</c>.</summary>
+    public ISymbol? Symbol { get; init; }
+
     /// <summary>Empty if no store is counted.</summary>
     public string Counters => string.Join(", ", Stores.Select(store => store.Counter).OfType<string>().Distinct());
 }
@@ -85,4 +92,7 @@ internal sealed record MapHolder(string Name, SourceRange? Place, IReadOnlyList<
 /// <param name="Reason">A sentence about the bytes.</param>
 /// <param name="Counter">The member that counts them, if there is one.</param>
 /// <param name="Steps">From the cache to the store.</param>
-internal sealed record MapStore(MapState State, string Reason, string? Counter, IReadOnlyList<Step> Steps);
+internal sealed record MapStore(MapState State, string Reason, string? Counter, IReadOnlyList<Step> Steps)
+{
+    public ISymbol? CounterSymbol { get; init; }
+}

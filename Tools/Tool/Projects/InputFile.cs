@@ -9,7 +9,8 @@ internal static class InputFile
     /// <exception cref="BadInputException">The file cannot be read.</exception>
     public static byte[] ReadBytes(string path) => Read(path, File.ReadAllBytes);
 
-    private static T Read<T>(string path, Func<string, T> read)
+    /// <exception cref="BadInputException">The file cannot be read.</exception>
+    public static T Read<T>(string path, Func<string, T> read)
     {
         try
         {

@@ -1,0 +1,106 @@
+using System.CommandLine;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring;
+using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.Measuring.Snapshots;
+using MemTrace.Tool.Projects;
+
+namespace MemTrace.Tool.Commands;
+
+/// <summary><c>memtrace measure</c></summary>
+internal sealed class MeasureCommand : Command
+{
+    private readonly Terminal _terminal;
+    private readonly LoadArguments _load;
+    private readonly SettingsOptions _settings = new();
+    private readonly SourceRootOption _sourceRoot = new();
+    private readonly ChoiceOption<Format> _format = new("--format", "The format of the report.");
+    private readonly OutputOption _output = new();
+    private readonly Option<int?> _processId = new("--process-id")
+    {
+        Description = "Measure the process with this id. It is paused for the snapshot.",
+        HelpName = "N",
+    };
+    private readonly Option<string> _name = new("--name")
+    {
+        Description = "Measure the only process with this name. It is paused for the snapshot.",
+        HelpName = "NAME",
+    };
+    private readonly Option<string> _dump = new("--dump")
+    {
+        Description = "Read a dump that has the heap.",
+        HelpName = "FILE",
+    };
+
+    public MeasureCommand(Terminal terminal)
+        : base("measure", "Shows which fields keep the live heap of a running program, and whether they are counted.")
+    {
+        _terminal = terminal;
+        Array.ForEach<Option>(
+            [_processId, _name, _dump, _format, _output, _settings.LibraryCaches, _settings.Annotations, _sourceRoot],
+            Add
+        );
+        _load = new(this, selectsProjects: true);
+        SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
+    }
+
+    private enum Format
+    {
+        Text,
+        Html,
+        Json,
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed)
+    {
+        var (format, file) = (_format.Read(parsed), parsed.GetValue(_output));
+        var (settings, sourceRoot) = (_settings.Read(parsed), _sourceRoot.Read(parsed));
+        var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
+
+        // A wrong argument must not cost the program a pause.
+        var path = InputFile.FindSolutionOrProject(_load.PathOf(parsed));
+        if (file is not null)
+            PrepareOutput(file, parsed.GetValue(_dump));
+
+        using var snapshot = await SnapshotAsync(parsed);
+        using var solution = await LoadedSolution.OpenAsync(path, options);
+        var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
+        _terminal.ShowProgress("Following cached bytes");
+        var name = Path.GetFileNameWithoutExtension(solution.File.Path);
+        var map = MapBuilder.Build(compiled, name, sourceRoot ?? solution.File.Folder, out var found);
+        var report = Measurement.Of(snapshot.Dump, map, found, _terminal);
+        _terminal.HideProgress();
+
+        _terminal.Output.Write(Render(report, file is null ? format : Format.Text, _terminal.HasColors));
+        if (file is not null)
+            OutputFile.Write(file, Render(report, format, hasColors: false));
+        return map.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
+    }
+
+    private static void PrepareOutput(string file, string? dump)
+    {
+        if (File.Exists(file) && File.Exists(dump) && TargetOf(file) == TargetOf(dump))
+            throw new BadInputException("--output names the dump. Choose another file.");
+        OutputFile.Prepare(file);
+
+        static string TargetOf(string path) =>
+            File.ResolveLinkTarget(Path.GetFullPath(path), returnFinalTarget: true)?.FullName ?? Path.GetFullPath(path);
+    }
+
+    private async Task<Snapshot> SnapshotAsync(ParseResult parsed) =>
+        (parsed.GetValue(_processId), parsed.GetValue(_name), parsed.GetValue(_dump)) switch
+        {
+            ({ } id, null, null) => Snapshot.Take(await RunningProgram.WithIdAsync(id), _terminal),
+            (null, { } name, null) => Snapshot.Take(await RunningProgram.WithNameAsync(name), _terminal),
+            (null, null, { } dump) => Snapshot.OfFile(dump),
+            _ => throw new BadInputException("Name the program with exactly one of --process-id, --name and --dump."),
+        };
+
+    private static string Render(HeapReport report, Format format, bool hasColors) =>
+        format switch
+        {
+            Format.Html => new HtmlHeapReport(report).Render(),
+            Format.Json => JsonHeapReport.Render(report),
+            _ => new TextHeapReport(report, hasColors).Render(),
+        };
+}

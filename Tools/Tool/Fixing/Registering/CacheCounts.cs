@@ -1,0 +1,75 @@
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Collections;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Tool.Measuring.Source;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing.Registering;
+
+/// <summary>Says for the storage of each annotated cache what counts it, and whether a trace has its bytes.</summary>
+internal sealed class CacheCounts
+{
+    private readonly FlowGraph _graph;
+    private readonly List<AccessSlot> _storage;
+    private readonly CollectionCounts _counts;
+    private readonly FieldWatches _watches;
+    private readonly TraceInputs _traceInputs;
+
+    private CacheCounts(FlowGraph graph)
+    {
+        (_graph, _watches, _traceInputs) = (graph, new(graph), new(graph));
+        _storage = CacheStorage.FieldsIn(graph).FindAll(slot => !graph.Shapes.ProjectOf(slot.Field!)!.IsTest);
+        _counts = new(graph, [.. _storage.SelectMany(FieldsBeside).Union(_storage)], new(graph, stores: []));
+    }
+
+    public static List<CacheCount> In(FlowGraph graph) => new CacheCounts(graph).All();
+
+    private List<CacheCount> All() => [.. _storage.GroupBy(slot => slot.Field!.ContainingType, SymbolEqualityComparer.Default).Select(fields => Of([.. fields]))];
+
+    private CacheCount Of(List<AccessSlot> storage)
+    {
+        var counted = storage.Find(slot => _counts.Of(slot) is not null);
+        var counter = counted is null ? SpareCounterBeside(storage[0]) : PlaceSymbols.AsWritten(_counts.Of(counted)!.Counter);
+        var isInTrace =
+            (counter is not null && (IsOfRuntime(counter) || _traceInputs.Has(counter)))
+            || storage.SelectMany(_counts.AllOf).Any(count => IsOfRuntime(count.Counter));
+
+        // A watch that charges the entries has them in the trace already. A gauge would add them again.
+        var isCharged = storage.Exists(slot => _watches.Of(slot) is { } watch && WatchCall.Of(watch.Call, _graph)!.IsCharged);
+        return new(
+            (counted ?? storage[0]).Field!,
+            [.. storage.Where(slot => !_watches.HasCallFor(slot)).Select(slot => slot.Field!)],
+            isCharged && !isInTrace ? null : counter,
+            isInTrace
+        );
+    }
+
+    /// <summary>The only counter of a class that measures none of its other fields. The analysis cannot tie every counter to its storage.</summary>
+    private ISymbol? SpareCounterBeside(AccessSlot storage)
+    {
+        var cache = storage.Field!.ContainingType;
+        var inUse = FieldsBeside(storage).Select(slot => _counts.Of(slot)?.Counter).OfType<ISymbol>().Select(PlaceSymbols.AsWritten);
+        var counters = cache.GetMembers().Where(member => _graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);
+        return counters.Select(PlaceSymbols.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only] ? only : null;
+    }
+
+    private static IEnumerable<AccessSlot> FieldsBeside(AccessSlot storage) =>
+        from field in storage.Field!.ContainingType.GetMembers().OfType<IFieldSymbol>()
+        where !field.Type.IsUnmanagedType
+        select AccessSlot.Of(PlaceSymbols.AsWritten(field));
+
+    private static bool IsOfRuntime(ISymbol counter) => KnownAssemblies.IsRuntime(counter.ContainingAssembly.Name);
+}
+
+/// <param name="Storage">The field that its count measures, or else its first one.</param>
+/// <param name="Unwatched">The fields of its storage that have no watch.</param>
+/// <param name="Counter">The counter, or the method of a budget or a trace. Null if only watches can measure the cache.</param>
+/// <param name="IsInTrace">A trace gets that count already.</param>
+internal sealed record CacheCount(ISymbol Storage, IReadOnlyList<ISymbol> Unwatched, ISymbol? Counter, bool IsInTrace)
+{
+    /// <summary>The counter, if it needs a gauge and is declared in the source.</summary>
+    public WatchedField? ToGauge =>
+        !IsInTrace && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] } ? WatchedField.Of(Counter) : null;
+}

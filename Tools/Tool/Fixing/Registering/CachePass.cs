@@ -1,0 +1,69 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Rules.Holding;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing.Registering;
+
+/// <summary>Puts each annotated cache into the trace: with a gauge for its counter and a <c>CountedCache</c> watch, or else with a <c>Cache</c> watch.</summary>
+/// <param name="edits">Completes the edits.</param>
+/// <param name="tried">The fields that were tried as holders. Their warnings say why they have no watch.</param>
+internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<WatchedField, string> tried)
+{
+    private readonly Registrations _registrations = new(edits);
+
+    public bool HasRun { get; private set; }
+
+    /// <summary>The storage that it has watched.</summary>
+    public HashSet<WatchedField> Watched { get; } = [];
+
+    /// <summary>About the caches whose bytes may still be missing from the trace.</summary>
+    public List<string> Notes { get; } = [];
+
+    public async Task<Solution> RunAsync(Solution solution, HolderFindings holders)
+    {
+        HasRun = true;
+        var caches = CacheCounts.In(holders.NewGraph(default));
+        var counters = caches
+            .Where(cache => cache.ToGauge is not null)
+            .DistinctBy(cache => cache.ToGauge)
+            .ToDictionary(cache => cache.ToGauge!, cache => cache.Storage.Name);
+        Dictionary<WatchedField, string> refused = [];
+        solution = await _registrations.GaugeAsync(solution, counters, (counter, reason) => refused[counter] = reason);
+
+        List<WatchedField> storage = [];
+        foreach (var cache in caches)
+        {
+            var kind = KindOfWatch(cache, cache.ToGauge is { } counter ? refused.GetValueOrDefault(counter) : null);
+            storage.AddRange(cache.Unwatched.Select(WatchedField.Of).Where(field => !tried.ContainsKey(field)).Select(field => field with { Kind = kind }));
+        }
+
+        Watched.UnionWith(storage.Select(AsHolder));
+        return await _registrations.WatchAsync(solution, storage, (field, reason) =>
+        {
+            Watched.Remove(AsHolder(field));
+            var effect = field.Kind == WatchKind.Cache ? "The trace lacks a cache." : "The holders are also charged for bytes that are still cached.";
+            Notes.Add($"{effect} '{field.Id.Split(':')[^1]}' cannot be watched, because {reason}");
+        });
+
+        static WatchedField AsHolder(WatchedField field) => field with { Kind = WatchKind.Holder };
+    }
+
+    /// <summary>A <c>CountedCache</c> watch adds no bytes, so it needs a count that is in the trace, or that the user can put there.</summary>
+    private WatchKind KindOfWatch(CacheCount cache, string? whyNoGauge)
+    {
+        if (cache.Counter is null && !cache.IsInTrace)
+            return WatchKind.Cache;
+        if (whyNoGauge is not null)
+        {
+            if (cache.Unwatched is [])
+                Notes.Add($"The trace lacks a cache. '{MemberWords.Of(cache.Counter!)}' cannot get a gauge, because {whyNoGauge}");
+            return WatchKind.Cache;
+        }
+
+        if (cache is { IsInTrace: false, ToGauge: null, Unwatched: not [] })
+            Notes.Add(
+                $"'{MemberWords.Of(cache.Storage)}' is counted by '{MemberWords.Of(cache.Counter!)}', so a watch adds none of its bytes. If that count is not in the trace yet, give it a Gauge."
+            );
+        return WatchKind.CountedCache;
+    }
+}

@@ -1,0 +1,108 @@
+using System.Globalization;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring;
+using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.Measuring.Source;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Fixing.Registering;
+
+/// <summary>Puts the caches into the trace, and watches each field that nothing counts and that is large in some measurement.</summary>
+/// <remarks>A trace charges an object once, so one watch is enough for a joint row. The holder with the most open bytes is tried first.</remarks>
+internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadOnlyList<StoredReport> reports)
+{
+    private const double LargeShare = 0.02;
+
+    /// <summary>Each holder that was tried, with the reason if it got no watch.</summary>
+    private readonly Dictionary<MeasuredHolder, string?> _tried = [];
+
+    /// <summary>The large holders whose bytes stay out of the trace, each with the reason.</summary>
+    public List<(string Holder, string Reason)> Left { get; } = [];
+
+    /// <summary>About large rows that no fix is meant for.</summary>
+    public List<string> Notes { get; } = [];
+
+    public async Task<Solution> RunAsync(Solution solution, HolderFindings found)
+    {
+        var (names, states) = (new MeasuredHolders(found.Projects), new FieldStates(MapBuilder.Build(found, "", ""), found.NewGraph(default)));
+        solution = await caches.RunAsync(solution, found);
+        List<Row> rows =
+        [
+            .. from report in reports
+            from stored in report.Rows
+            let row = new Row(report, stored, [.. names.Of(stored)])
+            where !row.Holders.Exists(holder => IsCovered(holder, stored.State, states))
+            select row,
+        ];
+        Notes.AddRange(LargeAmong(rows.Where(row => row.IsOfLibrary)).Select(large => $"{large}. Only fields of the solution can be watched."));
+        rows.RemoveAll(row => row.IsOfLibrary);
+
+        while (LargeAmong(rows).Find(large => !_tried.ContainsKey(large.Holder)) is { Holder: var next })
+        {
+            solution = await WatchAsync(solution, next, found);
+            if (_tried[next] is null)
+                rows.RemoveAll(row => row.Holders.Contains(next));
+        }
+
+        Left.AddRange(LargeAmong(rows).Select(large => ($"{large}.", $"It cannot be watched, because {_tried[large.Holder]}")));
+        return solution;
+    }
+
+    /// <summary>The source decides for a field, because it may have changed since the measurement.</summary>
+    private bool IsCovered(MeasuredHolder holder, string? storedState, FieldStates states) =>
+        holder.Field is { } field
+            ? states.Of(field).IsCovered || caches.Watched.Contains(WatchedField.Of(field))
+            : storedState == MapState.Counted.Name || storedState == MapState.Tracked.Name;
+
+    private static List<LargeHolder> LargeAmong(IEnumerable<Row> rows) =>
+        [
+            .. (
+                from row in rows
+                from holder in row.Holders
+                group row.Stored.Bytes by (holder, row.Report) into same
+                let large = new LargeHolder(same.Key.holder, same.Sum(bytes => (double)bytes), same.Key.Report.LiveBytes)
+                where large.Share >= LargeShare
+                orderby large.Share descending
+                select large
+            ).DistinctBy(large => large.Holder),
+        ];
+
+    private async Task<Solution> WatchAsync(Solution solution, MeasuredHolder measured, HolderFindings found)
+    {
+        if (measured.Field is not { } field)
+        {
+            // Only the names of awaits, closures and locals have spaces.
+            _tried[measured] = measured.Name.Contains(' ', StringComparison.Ordinal)
+                ? "it is no field. Count its bytes by hand, or keep them in a field."
+                : "the solution has no such field, or more than one. Measure the current build.";
+            return solution;
+        }
+
+        _tried[measured] = null;
+        var holder = found.Holders.FirstOrDefault(one => one.Kind == HolderKind.Field && SymbolFacts.Same(one.Symbol, field));
+        return await new Registrations(edits).ApplyAsync(
+            solution,
+            [WatchedField.Of(field)],
+            (_, source, declaration) => MeasuredWatch.EditFor(source, declaration, holder),
+            (_, reason) => _tried[measured] = reason
+        );
+    }
+
+    private sealed record Row(StoredReport Report, StoredRow Stored, List<MeasuredHolder> Holders)
+    {
+        /// <summary>It is the libraries' row, or that of a library's cache.</summary>
+        public bool IsOfLibrary =>
+            Holders.TrueForAll(holder => holder.Field is null) && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name);
+    }
+
+    private sealed record LargeHolder(MeasuredHolder Holder, double Bytes, long LiveBytes)
+    {
+        public double Share => Bytes / LiveBytes;
+
+        public override string ToString() =>
+            string.Create(CultureInfo.InvariantCulture, $"'{Holder.Name}' has {Megabytes.Of((long)Bytes)} MB, {Share * 100:F0}% of the live heap");
+    }
+}

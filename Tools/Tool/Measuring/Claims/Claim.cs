@@ -1,0 +1,20 @@
+using MemTrace.Tool.Measuring.Graph;
+
+namespace MemTrace.Tool.Measuring.Claims;
+
+/// <summary>The objects of one place, or those that several holders of one turn share.</summary>
+internal sealed class Claim(IReadOnlyList<Place> places, ClaimTurn turn)
+{
+    public IReadOnlyList<Place> Places => places;
+
+    public ClaimTurn Turn => turn;
+
+    /// <summary>No other claim has these bytes.</summary>
+    public long Bytes { get; set; }
+
+    /// <summary>The holder reaches these too, but a cache has claimed them.</summary>
+    public long CachedBytes { get; set; }
+
+    /// <summary>The same for the other holders of earlier turns.</summary>
+    public long SharedBytes { get; set; }
+}

@@ -1,0 +1,59 @@
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Runtime.InteropServices;
+using Microsoft.Diagnostics.Runtime;
+
+namespace MemTrace.Tool.Measuring.Dumps;
+
+/// <summary>Reads the names of types from the metadata in a dump. ClrMD's own names have type arguments, and lack the arity.</summary>
+internal sealed class TypeNames(DumpMemory memory) : IDisposable
+{
+    private readonly Dictionary<ulong, MetadataReaderProvider?> _ofModules = [];
+
+    public static string AssemblyOf(ClrModule module) => Path.GetFileNameWithoutExtension(module.Name) ?? "";
+
+    /// <summary>Such as <c>Shop.Outer`1+Inner</c>.</summary>
+    public string Of(ClrType type)
+    {
+        var row = type.MetadataToken & 0xFFFFFF;
+        return !type.IsArray
+            && MetadataOf(type.Module) is { } metadata
+            && row > 0
+            && row <= metadata.TypeDefinitions.Count
+            ? NameOf(metadata, MetadataTokens.TypeDefinitionHandle(row))
+            : type.Name ?? "";
+    }
+
+    public void Dispose()
+    {
+        foreach (var provider in _ofModules.Values)
+            provider?.Dispose();
+    }
+
+    private static string NameOf(MetadataReader metadata, TypeDefinitionHandle handle)
+    {
+        var type = metadata.GetTypeDefinition(handle);
+        var name = metadata.GetString(type.Name);
+        return type.IsNested ? $"{NameOf(metadata, type.GetDeclaringType())}+{name}"
+            : type.Namespace.IsNil ? name
+            : $"{metadata.GetString(type.Namespace)}.{name}";
+    }
+
+    private MetadataReader? MetadataOf(ClrModule module)
+    {
+        if (!_ofModules.TryGetValue(module.Address, out var provider))
+            _ofModules[module.Address] = provider = Load(module);
+        return provider?.GetMetadataReader();
+    }
+
+    /// <summary>Null for a module that the program has emitted, or whose metadata the dump lacks.</summary>
+    private MetadataReaderProvider? Load(ClrModule module)
+    {
+        if (module.IsDynamic || module.MetadataLength is 0 or > int.MaxValue)
+            return null;
+        var image = new byte[module.MetadataLength];
+        return memory.Read(module.MetadataAddress, image)
+            ? MetadataReaderProvider.FromMetadataImage(ImmutableCollectionsMarshal.AsImmutableArray(image))
+            : null;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Runtime.InteropServices;
+
+namespace MemTrace.Tool.Measuring.Graph;
+
+/// <summary>The live objects of a snapshot and their references. Objects and places are numbers, because there are millions.</summary>
+internal sealed class HeapGraph
+{
+    /// <summary>The object that refers to all roots. It has no size.</summary>
+    public const int Roots = 0;
+
+    /// <summary>The place of a reference that is no field of the solution, such as an array's element or a library's root.</summary>
+    public const int NoPlace = 0;
+
+    private readonly List<HeapType> _types = [new("")];
+    private readonly List<long> _sizes = [0];
+
+    // The references of one object are adjacent. An object after the last one with a reference has no start yet.
+    private readonly List<Reference> _references = [];
+    private readonly List<int> _firstReferences = [];
+
+    private readonly List<Place> _places = [Place.Libraries];
+    private readonly Dictionary<Place, int> _placeNumbers = [];
+
+    /// <summary>Includes <see cref="Roots"/>.</summary>
+    public int Count => _types.Count;
+
+    public IReadOnlyList<Place> Places => _places;
+
+    public long LiveBytes { get; private set; }
+
+    public HeapType TypeOf(int node) => _types[node];
+
+    public long SizeOf(int node) => _sizes[node];
+
+    public ReadOnlySpan<Reference> ReferencesOf(int node) =>
+        CollectionsMarshal.AsSpan(_references)[FirstReferenceOf(node)..FirstReferenceOf(node + 1)];
+
+    public int AddObject(HeapType type, long size)
+    {
+        _types.Add(type);
+        _sizes.Add(size);
+        LiveBytes += size;
+        return Count - 1;
+    }
+
+    /// <summary>The references must be added in the order of their owners.</summary>
+    public void AddReference(int owner, Reference reference)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(owner, _firstReferences.Count - 1);
+        while (_firstReferences.Count <= owner)
+            _firstReferences.Add(_references.Count);
+        _references.Add(reference);
+    }
+
+    public int NumberOf(Place? place)
+    {
+        if (place is null)
+            return NoPlace;
+        if (_placeNumbers.TryAdd(place, _places.Count))
+            _places.Add(place);
+        return _placeNumbers[place];
+    }
+
+    /// <summary>The objects that the roots lead to through some references, nearest first.</summary>
+    public List<int> Reach(Func<Reference, bool> follows)
+    {
+        var isSeen = new bool[Count];
+        List<int> found = [Roots];
+        for (var index = 0; index < found.Count; index++)
+        {
+            foreach (var reference in ReferencesOf(found[index]))
+            {
+                if (!isSeen[reference.Target] && follows(reference))
+                {
+                    isSeen[reference.Target] = true;
+                    found.Add(reference.Target);
+                }
+            }
+        }
+
+        return found;
+    }
+
+    private int FirstReferenceOf(int node) =>
+        node < _firstReferences.Count ? _firstReferences[node] : _references.Count;
+}
+
+/// <param name="Target">The number of the object.</param>
+/// <param name="Place">The number of the place that has the reference.</param>
+internal readonly record struct Reference(int Target, int Place);

@@ -1,0 +1,9 @@
+using System.Globalization;
+
+namespace MemTrace.Tool.Measuring;
+
+internal static class Megabytes
+{
+    /// <summary>Millions of bytes, with one decimal.</summary>
+    public static string Of(long bytes) => (bytes / 1e6).ToString("F1", CultureInfo.InvariantCulture);
+}

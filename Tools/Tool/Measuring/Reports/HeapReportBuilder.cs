@@ -1,0 +1,72 @@
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring.Claims;
+using MemTrace.Tool.Measuring.Dumps;
+using MemTrace.Tool.Measuring.Graph;
+using MemTrace.Tool.Measuring.Source;
+
+namespace MemTrace.Tool.Measuring.Reports;
+
+/// <summary>Turns claims into rows, and draws the conclusions that end a report.</summary>
+internal static class HeapReportBuilder
+{
+    /// <summary>A library with less of the live heap has no row of its own.</summary>
+    private const double LibraryShare = 0.05;
+
+    /// <summary>See <see cref="HeapReport.SmallWarningsTitle"/>.</summary>
+    private const double WarningShare = 0.01;
+
+    /// <summary>A few collections leave this much garbage in any program.</summary>
+    private const long UsualGarbage = 4_000_000;
+
+    public static HeapReport Build(DumpContent content, List<Claim> claims, Func<Place, SourceHolder> holderAt, MemoryMap map)
+    {
+        var live = content.Graph.LiveBytes;
+        var isSmallLibrary = claims.ToLookup(claim =>
+            claim.Places[0] is { Kind: PlaceKind.Library } library && (library == Place.Libraries || claim.Bytes < live * LibraryShare)
+        );
+        var rows = isSmallLibrary[false]
+            .Select(claim => new HeapRow(
+                [.. claim.Places.Select(holderAt).OrderBy(one => one.State.Rank).ThenBy(one => one.FullName, StringComparer.Ordinal)],
+                claim.Bytes,
+                claim.CachedBytes
+            ))
+            .Append(new([holderAt(Place.Libraries)], isSmallLibrary[true].Sum(claim => claim.Bytes), 0))
+            .Where(row => row.Bytes + row.CachedBytes > 0)
+            .OrderByDescending(row => row.Bytes)
+            .ThenBy(row => row.Name, StringComparer.Ordinal);
+        return new(map, [.. rows])
+        {
+            Traces = content.Traces,
+            SmallWarnings = [.. SmallWarnings(claims, holderAt, map, limit: live * WarningShare)],
+            Doubt = DoubtAbout(content),
+        };
+    }
+
+    /// <summary>A holder keeps all that it reaches, whichever row has those bytes.</summary>
+    private static IEnumerable<MapHolder> SmallWarnings(List<Claim> claims, Func<Place, SourceHolder> holderAt, MemoryMap map, double limit)
+    {
+        var kept =
+            from claim in claims
+            from holder in claim.Places.SelectMany(place => holderAt(place).OnMap).DistinctBy(KeyOf)
+            group claim.Bytes + claim.CachedBytes + claim.SharedBytes by KeyOf(holder);
+        var large = kept.Where(bytes => bytes.Sum() >= limit).Select(bytes => bytes.Key).ToHashSet();
+        return map
+            .Caches.SelectMany(cache => cache.Holders)
+            .Where(holder => holder.State == MapState.Uncounted && !large.Contains(KeyOf(holder)))
+            .DistinctBy(KeyOf);
+
+        // A holder is on the map once for each cache.
+        static object KeyOf(MapHolder holder) => (holder.Kind, holder.Place);
+    }
+
+    /// <summary>A dump cannot tell garbage from objects whose roots it lacks. Roots go missing in running threads, so less is tolerated there.</summary>
+    private static string? DoubtAbout(DumpContent content)
+    {
+        var (live, unreached) = (content.Graph.LiveBytes, content.UnreachedBytes);
+        var tolerated = Math.Max(UsualGarbage, content.HasRunningThread ? live / 10 : live);
+        return unreached > tolerated
+            ? $"The live heap may be larger: the collector has kept another {Megabytes.Of(unreached)} MB, which no root in the snapshot reaches. "
+                + "That is usually garbage that waits for a full collection. If a second snapshot has about the same rows, they are right."
+            : null;
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using MemTrace.Tool.Checking;
+using MemTrace.Tool.Measuring.Graph;
+using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
+
+namespace MemTrace.Tool.Measuring.Reports;
+
+/// <summary>Writes and reads a measurement as JSON. Users store these files, so properties may only be added.</summary>
+internal static class JsonHeapReport
+{
+    private const int Version = 1;
+
+    private static readonly JsonSerializerOptions s_options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        WriteIndented = true,
+        NewLine = "\n",
+    };
+
+    public static string Render(HeapReport report)
+    {
+        var stored = new StoredReport(Version, report.LiveBytes, [.. report.Rows.Select(Row)])
+        {
+            Traces = [.. report.Traces.Select(trace => new StoredTrace(trace.IsDefault, trace.Bytes))],
+            SmallWarnings = [.. report.SmallWarnings.Select(holder => new StoredWarning(holder.Name, PositionOf(holder.Place)))],
+            Doubt = report.Doubt,
+            Notes = report.Map.Notes,
+        };
+        return JsonSerializer.Serialize(stored, s_options) + "\n";
+
+        StoredRow Row(HeapRow row) =>
+            new([.. row.Holders.Select(holder => holder.FullName)], row.Bytes, row.CachedBytes, row.State.Name)
+            {
+                Details =
+                [
+                    .. row.Holders.Select(holder => new StoredHolder(
+                        KindName(holder.Place.Kind),
+                        holder.Place.Assembly is "" ? null : holder.Place.Assembly,
+                        holder.Id,
+                        PositionOf(holder.Declaration)
+                    )),
+                ],
+                Counters = row.Counters.Any() ? [.. row.Counters.Select(one => new StoredCounter(one.Name, one.Bytes))] : null,
+            };
+
+        string? PositionOf(SourceRange? place) => place?.PositionFrom(report.Map.Folder);
+    }
+
+    /// <exception cref="BadInputException">The file is no such report.</exception>
+    public static StoredReport Read(string path)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(InputFile.Read(path));
+
+            // A later version may have other properties, so its number comes first.
+            if (json.Deserialize<StoredHeader>(s_options) is { Version: not Version and var other })
+                throw new BadInputException($"'{path}' has version {other}, and this tool reads version {Version}. Update the tool.");
+            return json.Deserialize<StoredReport>(s_options) is { IsValid: true } report
+                ? report
+                : throw new JsonException("It needs a positive 'liveBytes', and rows with 'holders' and 'bytes'.");
+        }
+        catch (JsonException failure)
+        {
+            throw new BadInputException(Words.Printable($"'{path}' is no report of 'memtrace measure --format json'. {failure.Message}"));
+        }
+    }
+
+    private static string KindName(PlaceKind kind) => JsonNamingPolicy.CamelCase.ConvertName($"{kind}");
+
+    private sealed record StoredHeader(int Version);
+}
+
+internal sealed record StoredReport(int Version, long LiveBytes, IReadOnlyList<StoredRow> Rows)
+{
+    public IReadOnlyList<StoredTrace> Traces { get; init; } = [];
+
+    public IReadOnlyList<StoredWarning> SmallWarnings { get; init; } = [];
+
+    public string? Doubt { get; init; }
+
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The serializer does not check the elements of a list for null.</summary>
+    [JsonIgnore]
+    public bool IsValid =>
+        LiveBytes > 0 && Rows.All(row => row is { Bytes: >= 0, Holders.Count: > 0 } && row.Holders.All(name => name is not null));
+}
+
+internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long CachedBytes = 0, string? State = null)
+{
+    /// <summary>One for each holder, in the same order.</summary>
+    public IReadOnlyList<StoredHolder?> Details { get; init; } = [];
+
+    public IReadOnlyList<StoredCounter>? Counters { get; init; }
+}
+
+internal sealed record StoredHolder(string Kind, string? Assembly = null, string? Id = null, string? Declaration = null);
+
+internal sealed record StoredCounter(string Name, long Bytes);
+
+internal sealed record StoredTrace(bool IsDefault, long? Bytes = null);
+
+internal sealed record StoredWarning(string Name, string? Declaration = null);

@@ -1,0 +1,51 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using MemTrace.Tool.Projects;
+using Microsoft.Diagnostics.Runtime;
+
+namespace MemTrace.Tool.Measuring.Snapshots;
+
+/// <summary>Finds the native library that reads a dump. It runs in this process, so no path in a dump may choose it.</summary>
+internal static class NativeReader
+{
+    /// <summary>A linker writes the build id just after the file's header.</summary>
+    private const int HeaderBytes = 8192;
+
+    public static string RuntimeFile { get; } = LibraryFile("coreclr");
+
+    /// <param name="runtime">The runtime in the dump.</param>
+    /// <param name="folderOfProcess">See <see cref="RunningProgram.RuntimeFolder"/>.</param>
+    /// <exception cref="BadInputException">No folder has the same build of the runtime.</exception>
+    public static string For(ClrInfo runtime, string? folderOfProcess)
+    {
+        var versions = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), ".."));
+        var readers =
+            from folder in Directory.EnumerateDirectories(versions).Append(folderOfProcess).OfType<string>()
+            where IsSameBuild(Path.Combine(folder, RuntimeFile), runtime)
+            select Path.Combine(folder, LibraryFile("mscordaccore"));
+        return readers.FirstOrDefault(File.Exists)
+            ?? throw new BadInputException(
+                $"The program's version of .NET is not installed in '{versions}'. Install exactly that version, and run the command again."
+            );
+    }
+
+    private static bool IsSameBuild(string path, ClrInfo runtime)
+    {
+        if (!File.Exists(path))
+            return false;
+        if (runtime.BuildId.IsDefaultOrEmpty)
+        {
+            var file = FileVersionInfo.GetVersionInfo(path);
+            return runtime.Version.Major > 0
+                && runtime.Version == new Version(file.FileMajorPart, file.FileMinorPart, file.FileBuildPart, file.FilePrivatePart);
+        }
+
+        using var reader = new BinaryReader(File.OpenRead(path));
+        return reader.ReadBytes(HeaderBytes).AsSpan().IndexOf(runtime.BuildId.AsSpan()) >= 0;
+    }
+
+    private static string LibraryFile(string name) =>
+        OperatingSystem.IsWindows() ? $"{name}.dll"
+        : OperatingSystem.IsMacOS() ? $"lib{name}.dylib"
+        : $"lib{name}.so";
+}

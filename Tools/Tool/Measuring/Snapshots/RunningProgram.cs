@@ -1,0 +1,108 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
+using Microsoft.Diagnostics.NETCore.Client;
+
+namespace MemTrace.Tool.Measuring.Snapshots;
+
+/// <summary>A .NET process that can write a dump.</summary>
+/// <param name="Id">Its process id.</param>
+/// <param name="ResidentBytes">Its memory in RAM. A dump is seldom smaller.</param>
+/// <param name="RuntimeFolder">Null unless it is known to run as this user, because the tool loads native code from there.</param>
+internal sealed record RunningProgram(int Id, long ResidentBytes, string? RuntimeFolder)
+{
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+
+    /// <exception cref="BadInputException">There is no such program.</exception>
+    public static async Task<RunningProgram> WithIdAsync(int id)
+    {
+        try
+        {
+            using var process = Process.GetProcessById(id);
+            if (OperatingSystem.IsLinux() && UserOf(id) != UserOf(Environment.ProcessId))
+                throw new BadInputException($"Process {id} belongs to another user. Run the command as that user.");
+            var folder = RuntimeFolderOf(process);
+            await ThrowIfSilentAsync(id, hasRuntime: folder is not null);
+            return new(id, process.WorkingSet64, OperatingSystem.IsLinux() ? folder : null);
+        }
+        catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or IOException)
+        {
+            throw new BadInputException($"No process has the id {id}.");
+        }
+        catch (Exception failure) when (failure is Win32Exception or UnauthorizedAccessException)
+        {
+            throw new BadInputException($"Cannot read process {id}. {Words.Printable(failure.Message)}");
+        }
+    }
+
+    /// <param name="name">That of the process, or of the assembly in <c>dotnet Server.dll</c>.</param>
+    /// <exception cref="BadInputException">There is no such program, or more than one.</exception>
+    public static Task<RunningProgram> WithNameAsync(string name)
+    {
+        var all = Process.GetProcesses();
+        List<int> ids = [.. all.Where(process => HasName(process, name)).Select(process => process.Id).Order()];
+        Array.ForEach(all, process => process.Dispose());
+        return ids switch
+        {
+            [] => throw new BadInputException($"No process has the name '{Words.Printable(name)}'."),
+            [var only] => WithIdAsync(only),
+            _ => throw new BadInputException(
+                $"{ids.Count} processes have the name '{Words.Printable(name)}'. Choose one with --process-id: {string.Join(", ", ids)}."
+            ),
+        };
+    }
+
+    private static bool HasName(Process process, string name)
+    {
+        try
+        {
+            return process.Id != Environment.ProcessId
+                && (process.ProcessName == name || (process.ProcessName == "dotnet" && AssemblyOf(process.Id) == name));
+        }
+        catch (Exception failure) when (failure is InvalidOperationException or IOException or UnauthorizedAccessException)
+        {
+            // It has ended, or is hidden from this user.
+            return false;
+        }
+    }
+
+    private static string? AssemblyOf(int id) =>
+        OperatingSystem.IsLinux()
+            ? Path.GetFileNameWithoutExtension(
+                Array.Find(File.ReadAllText($"/proc/{id}/cmdline").Split('\0'), word =>
+                    word.EndsWith(".dll", StringComparison.Ordinal)
+                )
+            )
+            : null;
+
+    /// <summary>The line with the real, effective and saved user ids.</summary>
+    private static string UserOf(int id) =>
+        File.ReadLines($"/proc/{id}/status").First(line => line.StartsWith("Uid:", StringComparison.Ordinal));
+
+    private static string? RuntimeFolderOf(Process process) =>
+        Path.GetDirectoryName(
+            process.Modules.Cast<ProcessModule>().FirstOrDefault(module => module.ModuleName == NativeReader.RuntimeFile)?.FileName
+        );
+
+    /// <summary>Asks for the environment, because no other public request is without effects. The answer is dropped.</summary>
+    private static async Task ThrowIfSilentAsync(int id, bool hasRuntime)
+    {
+        try
+        {
+            await Task.Run(new DiagnosticsClient(id).GetProcessEnvironment).WaitAsync(s_patience);
+        }
+        catch (TimeoutException)
+        {
+            throw new BadInputException($"Process {id} does not answer. It may be stopped, or held by a debugger.");
+        }
+        catch (Exception failure) when (failure is DiagnosticsClientException or IOException)
+        {
+            throw new BadInputException(
+                hasRuntime
+                    ? $"Process {id} has diagnostics off. Start it without DOTNET_EnableDiagnostics=0, and with the same TMPDIR as this command."
+                    : $"Process {id} is no .NET program, or is a single file that has diagnostics off."
+            );
+        }
+    }
+}

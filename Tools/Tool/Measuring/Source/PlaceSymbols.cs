@@ -1,0 +1,34 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Tool.Measuring.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Tool.Measuring.Source;
+
+/// <summary>Finds the symbols that the places of a dump stand for.</summary>
+internal sealed class PlaceSymbols(LinkedProjects linked)
+{
+    private readonly ILookup<string, SourceProject> _projects = linked
+        .Projects.Where(project => !KnownAssemblies.IsRuntime(project.Compilation.Assembly.Name))
+        .ToLookup(project => project.Compilation.Assembly.Name);
+
+    public IReadOnlySet<string> Assemblies => _projects.Select(same => same.Key).ToHashSet();
+
+    /// <summary>The symbol that the analysis uses for a field: the field itself, its property, or the parameter that it keeps.</summary>
+    public static ISymbol AsWritten(ISymbol member) =>
+        AccessSlot.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member).Field!;
+
+    /// <summary>Null if the source has changed since the program was built.</summary>
+    public INamedTypeSymbol? TypeOf(Place place) =>
+        _projects[place.Assembly]
+            .Select(project => project.Compilation.Assembly.GetTypeByMetadataName(place.Type))
+            .FirstOrDefault(type => type is not null);
+
+    /// <summary>One field, or each overload of a method.</summary>
+    public List<ISymbol> MembersOf(Place place) => [.. TypeOf(place)?.GetMembers(place.Member).Select(AsWritten) ?? []];
+
+    public bool IsCounter(Place place) =>
+        MembersOf(place) is [var member] && _projects[place.Assembly].Any(project => project.ContractOf(member).Counts);
+}
