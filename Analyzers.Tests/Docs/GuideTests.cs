@@ -6,12 +6,13 @@ namespace MemTrace.Analyzers.Tests.Docs;
 
 /// <summary>Follows the guide with the packed packages. Its commands, edits and expected output come from its own text.</summary>
 [Collection(nameof(InstalledTool))]
-public sealed class GuideTests(InstalledTool tool)
+public sealed partial class GuideTests(InstalledTool tool)
 {
     private const string Guide = "docs/guide.md";
-    private const string Folder = "TileServer";
 
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
+
+    private string Folder { get; set; } = "TileServer";
 
     private static string Gate => Block("Run the gate").Trim();
 
@@ -76,14 +77,13 @@ public sealed class GuideTests(InstalledTool tool)
 
         await RunAsync(0, Block("Watch it"));
         Assert.Contains(Block("Watch it", 1), Read("Server/History.cs"));
-        Assert.Contains(Block("Watch it", 2), Read("Tiles/TileCache.cs"));
+        Assert.All(Block("Watch it", 2).Split('\n'), line => Assert.Contains(line, Read("Tiles/TileCache.cs")));
 
         Write("Server/Overview.cs", Block("Accept it"));
     }
 
     private async Task AddPageAsync()
     {
-        Patch("Tiles/TileCache.cs", "Add your existing counters");
         await RunAsync(0, Block("Add the page and a limit"));
         Patch("Server/Program.cs", "Add the page and a limit");
     }

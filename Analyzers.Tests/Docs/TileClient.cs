@@ -31,6 +31,8 @@ internal sealed class TileClient(Uri server) : IDisposable
             .ToDictionary(node => (string)node!["name"]!, node => (long)node!["totalBytes"]! >> 20);
     }
 
+    public Task<string> GetAsync(string path) => _http.GetStringAsync(path);
+
     public void Dispose() => _http.Dispose();
 
     /// <summary>A URL can end with a range, such as <c>[1-100]</c>.</summary>

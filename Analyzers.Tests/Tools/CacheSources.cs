@@ -34,7 +34,10 @@ internal static class CacheSources
     private const string ImplicitUsings = CodeBlock.ImplicitUsings + "namespace MemTrace { }";
 
     /// <summary>Fails the test if the code does not compile.</summary>
-    public static LoadedProject Load(string source, string name = "App", params LoadedProject[] references)
+    public static LoadedProject Load(string source, string name = "App", params LoadedProject[] references) =>
+        Load(source, name, OutputKind.DynamicallyLinkedLibrary, references);
+
+    public static LoadedProject Load(string source, string name, OutputKind kind, params LoadedProject[] references)
     {
         // The runtime has annotated members, so only a project that uses an attribute gets it.
         var usesAttributes = Regex.IsMatch(source, @"Memory\]|\[\w+Memory\(");
@@ -45,6 +48,7 @@ internal static class CacheSources
             Path.GetFullPath($"/{name}/{name}.cs")
         );
         var compilation = bare.WithAssemblyName(name)
+            .WithOptions(bare.Options.WithOutputKind(kind))
             .AddSyntaxTrees(file)
             .AddReferences(references.Select(project => project.Compilation.ToMetadataReference()))
             .AddReferences(usesAttributes ? [ContractCompilation.Runtime] : []);

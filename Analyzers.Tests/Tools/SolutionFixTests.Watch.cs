@@ -43,14 +43,14 @@ public sealed partial class SolutionFixTests
                 .Select(line => $"{line}".Trim())
                 .Where(line => line.Contains("Watch("))
         );
-        Assert.Equal(kind == "CountedCache", result.Notes.Any(note => note.Contains("give it a Gauge")));
+        Assert.Equal(kind == "CountedCache", RegistrationsIn(result).Contains($"Cache._entries: {CounterGauge}"));
     }
 
     [Fact]
     public async Task Watch_LeavesAFieldToItsExactFix()
     {
         _solution.AddThreeProjects();
-        AddRuntime("Queues", "Storage");
+        AddRuntime("Queues");
 
         var result = await FixAsync(watches: true);
 
@@ -152,7 +152,7 @@ public sealed partial class SolutionFixTests
     {
         _solution.AddThreeProjects(s_openOutbox);
         _solution.Configure(project, "build_property." + property.Replace("FOLDER", _solution.Folder));
-        AddRuntime("Queues", "Storage");
+        AddRuntime("Queues");
 
         var result = await FixAsync(watches: true);
 

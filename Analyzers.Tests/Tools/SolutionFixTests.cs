@@ -2,6 +2,7 @@ using System.Text;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool;
 using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis.Text;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
@@ -275,7 +276,8 @@ public sealed partial class SolutionFixTests : IDisposable
         string? notSelected = null,
         bool collections = false,
         bool watches = false,
-        bool includesBaseline = false
+        bool includesBaseline = false,
+        StoredReport[]? measurements = null
     )
     {
         var projects = _solution
@@ -289,6 +291,7 @@ public sealed partial class SolutionFixTests : IDisposable
         {
             Watches = watches,
             IncludesBaseline = includesBaseline,
+            Measurements = measurements ?? [],
         }.RunAsync(_solution.Folder, [.. projects]);
     }
 }

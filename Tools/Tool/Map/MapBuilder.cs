@@ -22,7 +22,7 @@ internal static class MapBuilder
     {
         var input = MapInput.Of(solution.Targets);
         found = SolutionHolders.Analyze(input.Projects);
-        var map = Build(found, name, folder);
+        var map = Of(found, name, folder);
         return map with
         {
             Notes = [.. solution.Notes, .. input.Notes, .. map.Notes],
@@ -30,7 +30,7 @@ internal static class MapBuilder
         };
     }
 
-    public static MemoryMap Build(HolderFindings found, string name, string folder)
+    public static MemoryMap Of(HolderFindings found, string name, string folder)
     {
         var (linked, holders) = (found.Projects, AllHolders.Of(found, out var failure));
         var collections = new CollectionFindings(found, linked.Projects, default);

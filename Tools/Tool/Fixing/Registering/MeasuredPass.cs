@@ -27,7 +27,7 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
 
     public async Task<Solution> RunAsync(Solution solution, HolderFindings found)
     {
-        var (names, states) = (new MeasuredHolders(found.Projects), new FieldStates(MapBuilder.Build(found, "", ""), found.NewGraph(default)));
+        var (names, states) = (new MeasuredHolders(found.Projects), new FieldStates(MapBuilder.Of(found, "", ""), found.NewGraph(default)));
         solution = await caches.RunAsync(solution, found);
         List<Row> rows =
         [

@@ -12,7 +12,7 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
 {
     public const string SmallWarningsTitle = "Warnings that hold less than 1% of the live heap in this snapshot";
 
-    private const int MaxShownRows = 25;
+    private const int RowsOnScreen = 20;
 
     public long LiveBytes { get; } = Rows.Sum(row => row.Bytes);
 
@@ -24,9 +24,9 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
     /// <summary>Why the live heap may be larger than the rows, or null.</summary>
     public string? Doubt { get; init; }
 
-    /// <summary>The rows that a reader sees. Each has a thousandth of the live heap, with what it shares with caches.</summary>
+    /// <summary>Each row with a hundredth of the live heap, and those with a thousandth that still fit on a screen.</summary>
     public IReadOnlyList<HeapRow> ShownRows =>
-        [.. Rows.Where(row => (row.Bytes + row.CachedBytes) * 1000 >= LiveBytes).Take(MaxShownRows)];
+        [.. Rows.Where((row, index) => (row.Bytes + row.CachedBytes) * (index < RowsOnScreen ? 1000 : 100) >= LiveBytes)];
 
     /// <summary>What the other rows have. Null if there are none.</summary>
     public (long Bytes, string Text)? Rest =>
@@ -63,6 +63,9 @@ internal sealed record HeapRow(IReadOnlyList<SourceHolder> Holders, long Bytes, 
     public string Name =>
         string.Join(" + ", Holders.Take(MaxNames).Select(holder => holder.Name))
         + (Holders.Count > MaxNames ? $" + {Holders.Count - MaxNames} more" : "");
+
+    /// <summary><see cref="CachedBytes"/> in MB. Empty if that rounds to zero.</summary>
+    public string CachedText => Megabytes.Of(CachedBytes) is not "0.0" and var amount ? amount : "";
 
     public IEnumerable<CounterValue> Counters => Holders.SelectMany(holder => holder.Counters).Distinct();
 

@@ -26,7 +26,7 @@ internal sealed class HtmlHeapReport(HeapReport report)
 
     private Html Row(HeapRow row)
     {
-        string[] remarks = [row.CachedBytes > 0 ? $"+{Megabytes.Of(row.CachedBytes)} MB in a cache" : "", row.CounterText];
+        string[] remarks = [row.CachedText is "" ? "" : $"+{row.CachedText} MB in a cache", row.CounterText];
         return $"""
             <div class="branch" data-state="{row.State.Name}" style="--state: {row.State.Color}"><div class="holders">
               <button title="{report.Map.PositionOf(row.Holders[0].Declaration)}">

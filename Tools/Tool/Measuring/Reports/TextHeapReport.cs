@@ -24,11 +24,10 @@ internal sealed class TextHeapReport(HeapReport report, bool hasColors)
 
     private string Row(HeapRow row)
     {
-        var cached = row.CachedBytes > 0 ? Megabytes.Of(row.CachedBytes) : "";
         var state = row.State == MapState.Library ? "" : row.State.Name;
         var counter = row.CounterText is "" ? "" : $" ({row.CounterText})";
         var place = row.Holders[0].Declaration is { } declaration ? $"  {Paint(Faint, report.Map.PositionOf(declaration))}" : "";
-        return $"{Megabytes.Of(row.Bytes), 7} {cached, 7}  {Paint(row.State.Style, $"{state, -9}")}  {Words.Printable(row.Name)}{counter}{place}";
+        return $"{Megabytes.Of(row.Bytes), 7} {row.CachedText, 7}  {Paint(row.State.Style, $"{state, -9}")}  {Words.Printable(row.Name)}{counter}{place}";
     }
 
     private IEnumerable<string> SmallWarnings() =>

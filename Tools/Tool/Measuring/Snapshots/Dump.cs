@@ -28,6 +28,8 @@ internal sealed class Dump : IDisposable
         {
             Runtime = Read(() => CreateRuntime(runtimeFolder));
             HasStableHeap = Read(() => Runtime.Heap.CanWalkHeap);
+            if (HasStableHeap && !Read(HasHeap))
+                throw Refusal("has no heap. Take one with 'dotnet-dump collect --type Heap', or use --process-id.");
         }
         catch
         {
@@ -63,6 +65,13 @@ internal sealed class Dump : IDisposable
 
         // NativeReader has compared the builds. ClrMD compares version numbers, which a Linux dump lacks.
         return runtime.CreateRuntime(NativeReader.For(runtime, runtimeFolder), ignoreMismatch: true);
+    }
+
+    /// <summary>A small dump has only single pages of the heap. In a whole one, at most the newest parts start with an unwritten page.</summary>
+    private bool HasHeap()
+    {
+        var parts = Runtime.Heap.Segments.Where(segment => segment is { Length: > 0, Kind: not GCSegmentKind.Frozen }).ToList();
+        return parts.Count(part => _target.DataReader.ReadPointer(part.FirstObjectAddress, out _)) * 2 > parts.Count;
     }
 
     /// <summary>ClrMD documents no exceptions for bad bytes, and throws many kinds.</summary>

@@ -1,0 +1,203 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Tests.Support;
+using MemTrace.Tool;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring;
+using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.Measuring.Snapshots;
+using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
+using Microsoft.Diagnostics.NETCore.Client;
+
+namespace MemTrace.Analyzers.Tests.Tools.Measuring;
+
+/// <summary>Takes real dumps of programs that the tests start.</summary>
+public sealed partial class DumpTests
+{
+    private const string Secret = "text that only the heap has";
+
+    /// <summary>Each comment names the row that must have about a million bytes.</summary>
+    private const string Shapes = $$"""
+        using System.Collections.Concurrent;
+        using System.Collections.Immutable;
+        using System.Runtime.CompilerServices;
+        using System.Threading.Channels;
+        using MemTrace;
+        using static Data;
+
+        var store = new Store();
+        var root = new MemoryTrace("{{Secret}}");
+        root.Child("added").Add(1);
+        root.Child("gauge").Gauge(store, _ => 20);
+        using var reservation = await root.Child("reserved").ReserveAsync(300);
+        using var entries = new EntryCache(root.Child("cache")); // EntryCache
+        entries.Append([new LogEntry(1, 1, 0, new byte[1_000_000])]);
+        root.Measure();
+        Console.WriteLine($"{GC.GetTotalMemory(forceFullCollection: true)} {root.TotalBytes}");
+        Console.ReadLine();
+        GC.KeepAlive(store);
+
+        record Item(byte[] Bytes);
+        record struct Pair(int Key, byte[] First, long Gap, byte[] Second);
+        static class Data
+        {
+            public static readonly TaskCompletionSource Never = new();
+            public static List<Item> Items() => [.. Enumerable.Range(0, 20).Select(_ => new Item(new byte[50_000]))];
+        }
+        class Cache
+        {
+            readonly List<Item> _items = []; // Cache._items
+            [CountsMemory] long _bytes;
+            public Cache() { foreach (var item in Items()) { _items.Add(item); _bytes += item.Bytes.Length; } }
+            [LendsMemory(GrowingOnly = true)] public Item Get(int index) => _items[index];
+        }
+        class Parent { readonly List<Item> _inherited = Items(); } // Parent._inherited
+        class Box<T>(T value) { public T Value => value; } // Box.value
+        class Store : Parent
+        {
+            static readonly List<Item> s_list = Items(); // Store.s_list
+            static readonly ImmutableArray<Item> s_struct = [.. Items()]; // Store.s_struct
+            [ThreadStatic] static List<Item>? t_list; // Store.t_list
+            readonly Cache _cache = new();
+            readonly Box<List<Item>> _box = new(Items());
+            public ConcurrentQueue<Item> Queue { get; } = new(Items()); // Store.Queue
+            readonly Channel<Item> _channel = Channel.CreateUnbounded<Item>(); // Store._channel
+            readonly Pair[] _pairs = [.. Enumerable.Range(0, 5000).Select(key => new Pair(key, new byte[56], 0, new byte[64]))]; // Store._pairs
+            readonly Item?[,] _grid = new Item?[2, 2]; // Store._grid
+            readonly Memory<byte> _memory = new byte[1_000_000]; // Store._memory
+            readonly string _text = string.Concat(Enumerable.Repeat("{{Secret}}", 500_000 / 27)); // Store._text
+            readonly object _key = new(); // Store._key
+            readonly ConditionalWeakTable<object, List<Item>> _attached = [];
+            readonly WeakReference _weak = new(Items());
+            public Store()
+            {
+                t_list = s_list.Count + s_struct.Length > 0 ? Items() : null;
+                Items().ForEach(item => _channel.Writer.TryWrite(item));
+                _grid[1, 1] = new(new byte[1_000_000]);
+                _attached.Add(_key, Items());
+                _ = Send();
+                _ = SendAny(Items);
+                Later();
+                var started = new ManualResetEventSlim();
+                new Thread(() => Block(started)) { IsBackground = true }.Start();
+                started.Wait();
+            }
+            async Task Send() { var items = Items(); await Never.Task; GC.KeepAlive(items); } // await in Store.Send
+            async ValueTask SendAny<T>(Func<T> make) { var value = make(); await Never.Task; GC.KeepAlive(value); } // await in Store.SendAny
+            void Later() { var items = Items(); Task.Delay(int.MaxValue).ContinueWith(_ => items.Count); } // captured in Store.Later
+            [MethodImpl(MethodImplOptions.NoInlining)]
+            void Block(ManualResetEventSlim started) { var items = Items(); started.Set(); Thread.Sleep(-1); GC.KeepAlive(items); } // local of Store.Block
+        }
+        """;
+
+    private static readonly Terminal s_silent = new(TextWriter.Null, TextWriter.Null);
+
+    public DumpTests() => Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
+
+    [Theory]
+    [InlineData(OptimizationLevel.Release, "0")]
+    [InlineData(OptimizationLevel.Debug, "1")]
+    public async Task EachShape_GetsItsRow_AndTheRowsAddUpToTheLiveHeap(OptimizationLevel optimization, string usesServerGc)
+    {
+        if (optimization == OptimizationLevel.Debug)
+            LongTests.SkipUnlessEnabled();
+        using var program = new TestProgram(Shapes, optimization);
+        var (_, line) = await program.StartAsync(("DOTNET_gcServer", usesServerGc));
+        var (live, trace) = (Number(line.Split(' ')[0]), Number(line.Split(' ')[1]));
+
+        using var snapshot = Snapshot.Take(await RunningProgram.WithNameAsync(program.Name), s_silent);
+        var report = Measure(snapshot, program.Project);
+
+        Assert.Equal(
+            ExpectedRow().Matches(Shapes).Select(comment => comment.Groups[1].Value).Order(),
+            report.Rows.Where(row => row.Bytes is > 950_000 and < 1_050_000).Select(row => row.Name).Order()
+        );
+        Assert.InRange(report.LiveBytes, live * 0.97, live * 1.03);
+        Assert.Equal(trace, Assert.Single(report.Traces).Bytes);
+        Assert.Equal(1_000_000, report.Rows.SelectMany(row => row.Counters).Single().Bytes);
+        Assert.Null(report.Doubt);
+        Assert.DoesNotContain(Secret, JsonHeapReport.Render(report) + new HtmlHeapReport(report).Render());
+    }
+
+    [Fact]
+    public async Task ListOfARunningThread_IsInEachSnapshot()
+    {
+        LongTests.SkipUnlessEnabled();
+        const string Busy = """
+            new Thread(() =>
+            {
+                var pages = Enumerable.Range(0, 400).Select(_ => new byte[50_000]).ToList();
+                Console.WriteLine("ready");
+                for (var index = 0; ; index = (index + 1) % pages.Count)
+                    pages[index][index]++;
+            }) { IsBackground = true }.Start();
+            Console.ReadLine();
+            """;
+        using var program = new TestProgram(Busy);
+        var running = await RunningProgram.WithIdAsync((await program.StartAsync()).Process.Id);
+
+        for (var count = 0; count < 5; count++)
+        {
+            using var snapshot = Snapshot.Take(running, s_silent);
+            Assert.InRange(Measure(snapshot, program.Project).LiveBytes, 20_000_000, 21_000_000);
+        }
+    }
+
+    [Fact]
+    public async Task TakenDump_IsPrivateAndDeleted_AlsoIfItIsOfAnotherProgram()
+    {
+        LongTests.SkipUnlessEnabled();
+        using var program = new TestProgram(TestProgram.Idle);
+        var (process, _) = await program.StartAsync();
+        string folder;
+
+        using (var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent))
+        {
+            folder = Path.GetDirectoryName(snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName)!;
+            if (OperatingSystem.IsLinux())
+                Assert.Equal("700", Convert.ToString((int)File.GetUnixFileMode(folder), 8));
+            var failure = Assert.Throws<BadInputException>(() => Measure(snapshot, CacheSources.Load("class Other;")));
+            Assert.Contains("has no assembly of this solution", failure.Message);
+        }
+
+        Assert.False(Directory.Exists(folder));
+        Assert.False(process.HasExited);
+    }
+
+    [Fact]
+    public async Task GivenDump_IsOnlyRead_AndIsRefusedWithoutItsWholeHeap()
+    {
+        LongTests.SkipUnlessEnabled();
+        using var program = new TestProgram($"var data = new byte[5_000_000]; {TestProgram.Idle} GC.KeepAlive(data);");
+        var client = new DiagnosticsClient((await program.StartAsync()).Process.Id);
+        var (whole, small) = (program.PathOf("whole.dmp"), program.PathOf("small.dmp"));
+        client.WriteDump(DumpType.WithHeap, whole);
+        client.WriteDump(DumpType.Normal, small);
+        var written = File.GetLastWriteTimeUtc(whole);
+
+        Assert.Equal("local of Program", MeasureFile(whole).Rows[0].Name);
+        Assert.Equal(written, File.GetLastWriteTimeUtc(whole));
+        Assert.Contains("has no heap", Assert.Throws<BadInputException>(() => MeasureFile(small)).Message);
+        using (var file = File.OpenWrite(whole))
+            file.SetLength(file.Length - 10_000);
+        Assert.Contains("is cut off", Assert.Throws<BadInputException>(() => MeasureFile(whole)).Message);
+
+        HeapReport MeasureFile(string path)
+        {
+            using var snapshot = Snapshot.OfFile(path);
+            return Measure(snapshot, program.Project);
+        }
+    }
+
+    private static HeapReport Measure(Snapshot snapshot, LoadedProject project)
+    {
+        var map = MapBuilder.Build(new([project], [], IsComplete: true), "Shop", "/", out var found);
+        return Measurement.Of(snapshot.Dump, map, found, s_silent);
+    }
+
+    private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"// (.*\S)")]
+    private static partial Regex ExpectedRow();
+}

@@ -1,0 +1,192 @@
+using System.Text.RegularExpressions;
+using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Measuring.Reports;
+using static MemTrace.Analyzers.Tests.Support.TestSolution;
+
+namespace MemTrace.Analyzers.Tests.Tools;
+
+/// <content>Caches in the trace, and the large fields of a measurement.</content>
+public sealed partial class SolutionFixTests
+{
+    private const string CountingCache = """
+        public sealed class Cache
+        {
+            private readonly Dictionary<int, byte[]> _entries = [];
+
+            [MemTrace.CountsMemory]
+            private long _bytes;
+
+            public long Bytes => _bytes;
+
+            [MemTrace.LendsMemory(GrowingOnly = true)]
+            public byte[] Get(int key) => _entries[key];
+
+            public void Put(int key, byte[] page)
+            {
+                _entries.Add(key, page);
+                _bytes += page.Length;
+            }
+        }
+
+        """;
+
+    private const string CacheWatch = "Watch(this, static self => self._entries, WatchKind.Cache);";
+    private const string CountedWatch = "Watch(this, static self => self._entries, WatchKind.CountedCache);";
+    private const string CounterGauge = "Gauge(this, static self => System.Threading.Interlocked.Read(ref self._bytes));";
+
+    private const string Index = """
+        public sealed class Index
+        {
+            public readonly List<string> Words = [], Sorted = [], Rare = [];
+        }
+
+        """;
+
+    [Theory]
+    [InlineData("[MemTrace.CountsMemory]", "", CacheWatch)]
+    [InlineData("private long _bytes", "private long _bytes", CounterGauge, CountedWatch)]
+    [InlineData("private long _bytes", "private int _bytes", "Gauge(this, static self => self._bytes);", CountedWatch)]
+    [InlineData("_bytes += page.Length;", "_bytes += page.Length; MemTrace.MemoryTrace.Default.Add(page.Length);", CountedWatch)]
+    [InlineData("public long Bytes => _bytes;", "public void Show(MemTrace.MemoryTrace trace) => trace.Add(_bytes);", CountedWatch)]
+    [InlineData("public long Bytes", "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.CountedCache); public long Bytes", CounterGauge)]
+    [InlineData("public long Bytes", "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.Cache); public long Bytes")]
+    [InlineData("class Cache", "class Cache()", "Watch<Dictionary<int, byte[]>>([], WatchKind.Cache);")]
+    public async Task Watch_PutsACacheWithoutWarningsIntoTheTrace_Once(string part, string replacement, params string[] calls)
+    {
+        _solution.Add("App", CountingCache.Replace(part, replacement));
+        AddRuntime("App");
+
+        var result = await FixAsync(watches: true);
+
+        Assert.Equal(calls.Select(call => $"Cache._entries: {call}"), RegistrationsIn(result));
+        Assert.Empty(result.Notes);
+        Apply(result);
+        Assert.Empty((await FixAsync(watches: true)).Files);
+    }
+
+    [Fact]
+    public async Task Watch_SeesAGaugeThatAnotherProjectRegistersThroughAnInterface()
+    {
+        _solution.Add("Storage", CountingCache.Replace("class Cache", "class Cache : ISized") + "public interface ISized { long Bytes { get; } }");
+        _solution.Add("App", "class Host { void Add(ISized cache) => MemTrace.MemoryTrace.Default.Gauge(cache, one => one.Bytes); }", "Storage");
+        AddRuntime("Storage", "App");
+
+        Assert.Equal([$"Cache._entries: {CountedWatch}"], RegistrationsIn(await FixAsync(watches: true)));
+    }
+
+    [Fact]
+    public async Task CacheThatCannotBeWatched_IsNamed_AndIsNoFailure()
+    {
+        _solution.Add("App", Cache);
+
+        FixResult[] results = [await FixAsync(watches: true), await FixAsync(measurements: [Measurement((90, "Cache._entries"))])];
+
+        Assert.All(results, result =>
+        {
+            Assert.Matches("^The trace lacks a cache. 'Cache._entries' cannot be watched, .* package MemTrace", Assert.Single(result.Notes));
+            Assert.Equal(0, result.ExitCode);
+        });
+    }
+
+    [Fact]
+    public async Task Measured_WatchesOnlyCachesAndLargeFields_AndLeavesTheWarnings()
+    {
+        _solution.Add("App", CountingCache + Outbox + Sender + Index);
+        AddRuntime("App");
+        StoredReport[] reports =
+        [
+            Measurement((1, "Outbox._items"), (1, "Index.Rare"), (30, "Index.Words"), (50, "Cache._entries")),
+            Measurement((1, "Index.Rare"), (2, "Index.Sorted")),
+        ];
+
+        var result = await FixAsync(measurements: reports);
+
+        Assert.Equal(["Cache._entries", "Cache._entries", "Index.Words", "Index.Sorted"], NodesIn(result));
+        Assert.Equal(0, result.ExitCode);
+        Assert.DoesNotContain("Not fixed", ReportOf(result));
+        Assert.Contains("1 warning before, 1 left.", ReportOf(result));
+        Apply(result);
+        Assert.Empty((await FixAsync(measurements: reports)).Files);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("""[System.Diagnostics.CodeAnalysis.SuppressMessage("", "MT1010")]""")]
+    public async Task Measured_WatchesALargeHolder_AlsoIfItIsAccepted(string attribute)
+    {
+        _solution.Add("App", Cache + Outbox.Replace("private", attribute + "private") + Sender);
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((50, "Outbox._items"))]);
+
+        Assert.Equal(["Cache._entries", "Outbox._items"], NodesIn(result));
+        Assert.Empty(result.Left);
+    }
+
+    [Fact]
+    public async Task Measured_WatchesOneHolderOfAJointRow()
+    {
+        _solution.Add("App", Cache + Index);
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((60, "Index.Sorted+Index.Words"), (1, "Index.Words"))]);
+
+        Assert.Equal(["Cache._entries", "Index.Words"], NodesIn(result));
+    }
+
+    [Theory]
+    [InlineData("await in Jobs.Send", "", "it is no field")]
+    [InlineData("Jobs._gone", "", "no such field")]
+    [InlineData("Jobs._items", "readonly List<Func<int>> _items = [];", "does not look into tasks, delegates")]
+    [InlineData("Jobs._items", "readonly List<Task<byte[]>> _items = [];", "does not look into tasks, delegates")]
+    [InlineData("Jobs._items", "[ThreadStatic] static List<string>? _items;", "each thread")]
+    [InlineData(
+        "Jobs._items",
+        "readonly List<byte[]> _items = []; long _size; void Add(byte[] item) { _items.Add(item); _size += item.Length; }",
+        "'_size' follows the bytes"
+    )]
+    public async Task Measured_ListsALargeRowThatItCannotWatch(string holder, string members, string reason)
+    {
+        _solution.Add("App", Cache + $"public class Jobs {{ {members} }}");
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((50, holder))]);
+
+        Assert.Matches($"^'{holder}' has 50.0 MB, 50% of the live heap.\n  Not fixed: .*{reason}", ReportOf(result));
+        Assert.Equal(["Cache._entries"], NodesIn(result));
+        Assert.Equal(1, result.ExitCode);
+    }
+
+    [Fact]
+    public async Task Measured_NamesALargeLibrary_AndDoesNotFail()
+    {
+        _solution.Add("App", Cache);
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [new(1, 100, [new(["libraries"], 50, State: "library")])]);
+
+        Assert.StartsWith("'libraries' has", Assert.Single(result.Notes));
+        Assert.Equal(0, result.ExitCode);
+    }
+
+    /// <summary>The live heap has 100 MB. A plus sign separates the holders of a joint row.</summary>
+    private static StoredReport Measurement(params (long Megabytes, string Holders)[] rows) =>
+        new(1, 100_000_000, [.. rows.Select(row => new StoredRow(row.Holders.Split('+'), row.Megabytes * 1_000_000))]);
+
+    /// <summary>Such as <c>Cache._entries: Watch(…);</c></summary>
+    private static IEnumerable<string> RegistrationsIn(FixResult result) =>
+        from file in result.Files
+        from call in Regex.Matches($"{file.After}", """Child\("(.*?)"\)\.(.*?;)""")
+        select $"{call.Groups[1]}: {call.Groups[2]}";
+
+    private static IEnumerable<string> NodesIn(FixResult result) => RegistrationsIn(result).Select(call => call.Split(':')[0]);
+
+    private void Apply(FixResult result)
+    {
+        foreach (var file in result.Files)
+        {
+            File.WriteAllText(file.Path, $"{file.After}");
+            _solution.Solution = _solution.Solution.WithDocumentText(_solution.Solution.GetDocumentIdsWithFilePath(file.Path), file.After);
+        }
+    }
+}
