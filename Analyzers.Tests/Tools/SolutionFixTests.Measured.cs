@@ -123,6 +123,57 @@ public sealed partial class SolutionFixTests
         Assert.Empty(result.Left);
     }
 
+    [Theory]
+    [InlineData("Pins--", true)]
+    [InlineData("MemTrace.MemoryTrace.Default.Subtract(Data.Length)", false)]
+    public async Task Measured_WatchesPinnedPages_UnlessTheirReleaseSubtractsBytes(string release, bool isWatched)
+    {
+        _solution.Add(
+            "App",
+            $$"""
+            public sealed class Page
+            {
+                public readonly byte[] Data = new byte[8192];
+                public int Pins;
+
+                [MemTrace.ReleasesMemory]
+                public void Release() => {{release}};
+            }
+
+            public sealed class Cache
+            {
+                private readonly Dictionary<int, Page> _entries = [];
+
+                [MemTrace.LendsMemory(GrowingOnly = true)]
+                public Page Get(int key) => _entries[key];
+            }
+
+            public sealed class Transaction(Cache cache)
+            {
+                private readonly List<Page> _pages = [];
+
+                public void Read(int key) => _pages.Add(cache.Get(key));
+
+                public void End()
+                {
+                    foreach (var page in _pages)
+                        page.Release();
+                    _pages.Clear();
+                }
+            }
+            """
+        );
+        AddRuntime("App");
+        StoredReport[] reports = [Measurement((50, "Transaction._pages"))];
+
+        var result = await FixAsync(measurements: reports);
+
+        Assert.Equal(0, result.WarningsBefore);
+        Assert.Equal(isWatched, NodesIn(result).Contains("Transaction._pages"));
+        Apply(result);
+        Assert.Empty((await FixAsync(measurements: reports)).Files);
+    }
+
     [Fact]
     public async Task Measured_WatchesOneHolderOfAJointRow()
     {
@@ -155,6 +206,40 @@ public sealed partial class SolutionFixTests
         Assert.Matches($"^'{holder}' has 50.0 MB, 50% of the live heap.\n  Not fixed: .*{reason}", ReportOf(result));
         Assert.Equal(["Cache._entries"], NodesIn(result));
         Assert.Equal(1, result.ExitCode);
+    }
+
+    [Theory]
+    [InlineData("readonly Stream _log", "_log.Dispose();", true)]
+    [InlineData("Stream _log", "_log.Dispose();", false)]
+    [InlineData("readonly Stream _log", "if (Ended is not null) return; _log.Dispose();", false)]
+    public async Task EventInDispose_MayLeadToAPool_UnlessTheObjectEndsThere(string field, string rest, bool isWatched)
+    {
+        _solution.Add(
+            "App",
+            $$"""
+            using System.IO;
+
+            public sealed class Jobs : IDisposable
+            {
+                readonly List<string> _items = [];
+                {{field}} = new MemoryStream();
+                public event Action<Jobs>? Ended;
+
+                public void Dispose()
+                {
+                    Ended?.Invoke(this);
+                    {{rest}}
+                }
+            }
+
+            """ + Cache
+        );
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((50, "Jobs._items"))]);
+
+        Assert.Equal(isWatched, NodesIn(result).Contains("Jobs._items"));
+        Assert.Equal(!isWatched, ReportOf(result).Contains("may live on after 'Dispose'"));
     }
 
     [Fact]

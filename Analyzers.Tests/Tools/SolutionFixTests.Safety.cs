@@ -68,7 +68,8 @@ public sealed partial class SolutionFixTests
     {
         var result = await FixWithRuntimeAsync(source, watches: true);
 
-        Assert.Empty(result.Files);
+        Assert.Contains(source, $"{Assert.Single(result.Files).After}");
+        Assert.Equal(["Cache._entries"], NodesIn(result));
         Assert.Contains(cause, Assert.Single(result.Left).Reason);
     }
 

@@ -34,6 +34,7 @@ public sealed partial class DumpTests
         using var entries = new EntryCache(root.Child("cache")); // EntryCache
         entries.Append([new LogEntry(1, 1, 0, new byte[1_000_000])]);
         root.Measure();
+        System.Buffers.ArrayPool<byte>.Shared.Return(System.Buffers.ArrayPool<byte>.Shared.Rent(2_000_000));
         Console.WriteLine($"{GC.GetTotalMemory(forceFullCollection: true)} {root.TotalBytes}");
         Console.ReadLine();
         GC.KeepAlive(store);

@@ -27,14 +27,15 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
 
     public async Task<Solution> RunAsync(Solution solution, HolderFindings found)
     {
-        var (names, states) = (new MeasuredHolders(found.Projects), new FieldStates(MapBuilder.Of(found, "", ""), found.NewGraph(default)));
+        var (names, graph) = (new MeasuredHolders(found.Projects), found.NewGraph(default));
+        var (states, pins) = (new FieldStates(MapBuilder.Of(found, name: "", folder: ""), graph), new Pins(graph));
         solution = await caches.RunAsync(solution, found);
         List<Row> rows =
         [
             .. from report in reports
             from stored in report.Rows
             let row = new Row(report, stored, [.. names.Of(stored)])
-            where !row.Holders.Exists(holder => IsCovered(holder, stored.State, states))
+            where !row.Holders.Exists(holder => IsCovered(holder, stored.State))
             select row,
         ];
         Notes.AddRange(LargeAmong(rows.Where(row => row.IsOfLibrary)).Select(large => $"{large}. Only fields of the solution can be watched."));
@@ -49,13 +50,15 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
 
         Left.AddRange(LargeAmong(rows).Select(large => ($"{large}.", $"It cannot be watched, because {_tried[large.Holder]}")));
         return solution;
-    }
 
-    /// <summary>The source decides for a field, because it may have changed since the measurement.</summary>
-    private bool IsCovered(MeasuredHolder holder, string? storedState, FieldStates states) =>
-        holder.Field is { } field
-            ? states.Of(field).IsCovered || caches.Watched.Contains(WatchedField.Of(field))
-            : storedState == MapState.Counted.Name || storedState == MapState.Tracked.Name;
+        // The source decides for a field, because it may have changed since the measurement.
+        bool IsCovered(MeasuredHolder holder, string? storedState) =>
+            holder.Field is { } field
+                ? caches.Watched.Contains(WatchedField.Of(field)) || IsCountedOrCache(states.Of(field))
+                : storedState == MapState.Counted.Name || storedState == MapState.Tracked.Name;
+
+        bool IsCountedOrCache(FieldState field) => field.IsWatched || (field.IsCovered && !pins.AreOnlyCountOf(field));
+    }
 
     private static List<LargeHolder> LargeAmong(IEnumerable<Row> rows) =>
         [

@@ -40,7 +40,9 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
         runtime
             .Heap.EnumerateRoots()
             .Where(root => root is not ClrStackRoot)
-            .Select(root => (root.Object.Address, (Place?)null))
+            .Select(root => root.Object.Address)
+            .Concat(_threads.Select(thread => ThreadStatics.ArrayOf(thread, memory)))
+            .Select(address => (address, (Place?)null))
             .Concat(_threads.SelectMany(LocalsOf))
             .Concat(_threads.Where(IsRunning).SelectMany(PossibleLocalsOf));
 

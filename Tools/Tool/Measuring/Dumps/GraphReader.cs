@@ -57,7 +57,7 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
 
     private void AddRoots(DumpRoots roots)
     {
-        // ClrMD misses the arrays of some thread-static fields, so each field is a root itself.
+        // Each static field is a root itself, so that it does not depend on the array that the runtime keeps it in.
         foreach (var (address, place) in roots.StaticSlots())
             Add(HeapGraph.Roots, memory.PointerAt(address), _staticSlots[address] = graph.NumberOf(place));
         foreach (var (address, place) in roots.Objects())

@@ -43,7 +43,7 @@ internal sealed class FieldStates
 
         // The links and buffers of an entry have the state of a cache too, but an evicted entry keeps them.
         var isHolder = state == MapState.Cache ? _storage.Contains(slot) : keepsCachedBytes || state == MapState.Counted;
-        return new(state, isHolder, shown ?? worst, [.. CountersOf(slot, shown)]);
+        return new(state, isHolder, shown ?? worst, [.. CountersOf(slot, shown)]) { IsWatched = _watches.HasCallFor(slot) };
     }
 
     private static ILookup<ISymbol?, MapHolder> BySymbol(IEnumerable<MapHolder> holders) =>
@@ -65,6 +65,9 @@ internal sealed class FieldStates
 /// <param name="Counters">Those of its own class that the analysis ties to it.</param>
 internal sealed record FieldState(MapState State, bool IsHolder, MapHolder? OnMap, IReadOnlyList<ISymbol> Counters)
 {
+    /// <summary>Some code passes it to <c>Watch</c>, whatever the analysis thinks of that call.</summary>
+    public bool IsWatched { get; init; }
+
     /// <summary>Its bytes are counted, or belong to a cache.</summary>
     public bool IsCovered => State == MapState.Cache || State == MapState.Counted || State == MapState.Tracked;
 }
