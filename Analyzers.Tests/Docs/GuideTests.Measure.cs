@@ -49,7 +49,9 @@ public sealed partial class GuideTests
         Assert.Equal([200], await client.CurlAsync(Block(Measuring, 1)));
 
         // Another process on this machine may have the server's name.
-        var command = Block(Measuring, 1).Split('\n')[1].Replace("--name Server", $"--process-id {await NumberAsync(client, "/id")}");
+        var command = Block(Measuring, 1)
+            .Split('\n')[1]
+            .Replace("--name Server", $"--process-id {await NumberAsync(client, "/id")}");
         var live = await NumberAsync(client, "/live");
         var output = await RunAsync(0, command + " --no-restore");
 
@@ -58,7 +60,14 @@ public sealed partial class GuideTests
         TestContext.Current.TestOutputHelper!.WriteLine($"{output}The rows have {total} of {live} live bytes.");
         Assert.InRange(total, live * 0.97, live * 1.03);
         Assert.All(Block(Measuring, 2).TrimEnd().Split('\n'), line => Assert.Contains(line, output));
-        foreach (var (holder, tiles) in new[] { ("Server.Mirror._outbox", 100), ("Server.History._seen", 68), ("Tiles.TileCache._tiles", 32) })
+        foreach (
+            var (holder, tiles) in new[]
+            {
+                ("Server.Mirror._outbox", 100),
+                ("Server.History._seen", 68),
+                ("Tiles.TileCache._tiles", 32),
+            }
+        )
         {
             var row = Assert.Single(rows, one => (string)one!["holders"]![0]! == holder)!;
             Assert.InRange((long)row["bytes"]!, tiles * TileBytes * 0.95, tiles * TileBytes * 1.05);

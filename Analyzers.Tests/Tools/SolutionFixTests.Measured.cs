@@ -32,7 +32,8 @@ public sealed partial class SolutionFixTests
 
     private const string CacheWatch = "Watch(this, static self => self._entries, WatchKind.Cache);";
     private const string CountedWatch = "Watch(this, static self => self._entries, WatchKind.CountedCache);";
-    private const string CounterGauge = "Gauge(this, static self => System.Threading.Interlocked.Read(ref self._bytes));";
+    private const string CounterGauge =
+        "Gauge(this, static self => System.Threading.Interlocked.Read(ref self._bytes));";
 
     private const string Index = """
         public sealed class Index
@@ -46,12 +47,31 @@ public sealed partial class SolutionFixTests
     [InlineData("[MemTrace.CountsMemory]", "", CacheWatch)]
     [InlineData("private long _bytes", "private long _bytes", CounterGauge, CountedWatch)]
     [InlineData("private long _bytes", "private int _bytes", "Gauge(this, static self => self._bytes);", CountedWatch)]
-    [InlineData("_bytes += page.Length;", "_bytes += page.Length; MemTrace.MemoryTrace.Default.Add(page.Length);", CountedWatch)]
-    [InlineData("public long Bytes => _bytes;", "public void Show(MemTrace.MemoryTrace trace) => trace.Add(_bytes);", CountedWatch)]
-    [InlineData("public long Bytes", "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.CountedCache); public long Bytes", CounterGauge)]
-    [InlineData("public long Bytes", "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.Cache); public long Bytes")]
+    [InlineData(
+        "_bytes += page.Length;",
+        "_bytes += page.Length; MemTrace.MemoryTrace.Default.Add(page.Length);",
+        CountedWatch
+    )]
+    [InlineData(
+        "public long Bytes => _bytes;",
+        "public void Show(MemTrace.MemoryTrace trace) => trace.Add(_bytes);",
+        CountedWatch
+    )]
+    [InlineData(
+        "public long Bytes",
+        "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.CountedCache); public long Bytes",
+        CounterGauge
+    )]
+    [InlineData(
+        "public long Bytes",
+        "public Cache() => MemTrace.MemoryTrace.Default.Watch(this, self => self._entries, MemTrace.WatchKind.Cache); public long Bytes"
+    )]
     [InlineData("class Cache", "class Cache()", "Watch<Dictionary<int, byte[]>>([], WatchKind.Cache);")]
-    public async Task Watch_PutsACacheWithoutWarningsIntoTheTrace_Once(string part, string replacement, params string[] calls)
+    public async Task Watch_PutsACacheWithoutWarningsIntoTheTrace_Once(
+        string part,
+        string replacement,
+        params string[] calls
+    )
     {
         _solution.Add("App", CountingCache.Replace(part, replacement));
         AddRuntime("App");
@@ -67,8 +87,16 @@ public sealed partial class SolutionFixTests
     [Fact]
     public async Task Watch_SeesAGaugeThatAnotherProjectRegistersThroughAnInterface()
     {
-        _solution.Add("Storage", CountingCache.Replace("class Cache", "class Cache : ISized") + "public interface ISized { long Bytes { get; } }");
-        _solution.Add("App", "class Host { void Add(ISized cache) => MemTrace.MemoryTrace.Default.Gauge(cache, one => one.Bytes); }", "Storage");
+        _solution.Add(
+            "Storage",
+            CountingCache.Replace("class Cache", "class Cache : ISized")
+                + "public interface ISized { long Bytes { get; } }"
+        );
+        _solution.Add(
+            "App",
+            "class Host { void Add(ISized cache) => MemTrace.MemoryTrace.Default.Gauge(cache, one => one.Bytes); }",
+            "Storage"
+        );
         AddRuntime("Storage", "App");
 
         Assert.Equal([$"Cache._entries: {CountedWatch}"], RegistrationsIn(await FixAsync(watches: true)));
@@ -79,11 +107,18 @@ public sealed partial class SolutionFixTests
     {
         _solution.Add("App", Cache);
 
-        FixResult[] results = [await FixAsync(watches: true), await FixAsync(measurements: [Measurement((90, "Cache._entries"))])];
+        FixResult[] results =
+        [
+            await FixAsync(watches: true),
+            await FixAsync(measurements: [Measurement((90, "Cache._entries"))]),
+        ];
 
         Assert.All(results, result =>
         {
-            Assert.Matches("^The trace lacks a cache. 'Cache._entries' cannot be watched, .* package MemTrace", Assert.Single(result.Notes));
+            Assert.Matches(
+                "^The trace lacks a cache. 'Cache._entries' cannot be watched, .* package MemTrace",
+                Assert.Single(result.Notes)
+            );
             Assert.Equal(0, result.ExitCode);
         });
     }
@@ -243,6 +278,27 @@ public sealed partial class SolutionFixTests
     }
 
     [Fact]
+    public async Task Measured_LeavesACountedField_AndNamesItsCounterIfTheTraceLacksIt()
+    {
+        const string Log = """
+            public sealed class Log
+            {
+                private readonly List<byte[]> _items = [];
+                [MemTrace.CountsMemory] private long _bytes;
+                public void Add(byte[] item) { _items.Add(item); _bytes += item.Length; }
+            }
+            """;
+        _solution.Add("App", Cache + Log);
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((50, "Log._items"))]);
+
+        Assert.Equal(["Cache._entries"], NodesIn(result));
+        Assert.Contains("lacks its counter 'Log._bytes'", Assert.Single(result.Notes));
+        Assert.Equal(0, result.ExitCode);
+    }
+
+    [Fact]
     public async Task Measured_NamesALargeLibrary_AndDoesNotFail()
     {
         _solution.Add("App", Cache);
@@ -264,14 +320,18 @@ public sealed partial class SolutionFixTests
         from call in Regex.Matches($"{file.After}", """Child\("(.*?)"\)\.(.*?;)""")
         select $"{call.Groups[1]}: {call.Groups[2]}";
 
-    private static IEnumerable<string> NodesIn(FixResult result) => RegistrationsIn(result).Select(call => call.Split(':')[0]);
+    private static IEnumerable<string> NodesIn(FixResult result) =>
+        RegistrationsIn(result).Select(call => call.Split(':')[0]);
 
     private void Apply(FixResult result)
     {
         foreach (var file in result.Files)
         {
             File.WriteAllText(file.Path, $"{file.After}");
-            _solution.Solution = _solution.Solution.WithDocumentText(_solution.Solution.GetDocumentIdsWithFilePath(file.Path), file.After);
+            _solution.Solution = _solution.Solution.WithDocumentText(
+                _solution.Solution.GetDocumentIdsWithFilePath(file.Path),
+                file.After
+            );
         }
     }
 }

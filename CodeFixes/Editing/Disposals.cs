@@ -115,7 +115,10 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
         statement
             is IExpressionStatementOperation
             {
-                Operation: IInvocationOperation { Instance: IFieldReferenceOperation { Field.IsReadOnly: true } field } call
+                Operation: IInvocationOperation
+                {
+                    Instance: IFieldReferenceOperation { Field.IsReadOnly: true } field
+                } call
             }
         && IsOwnField(field)
         && call.TargetMethod.IsDisposal();

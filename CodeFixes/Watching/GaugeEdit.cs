@@ -22,7 +22,9 @@ internal static class GaugeEdit
             return WatchEdit.Refuse(edit, "a timer would run the code of its getter.");
 
         var named = counter.ContainingType.GetMembers(storage).FirstOrDefault(one => one.IsStatic == counter.IsStatic);
-        var registration = new Registration(named ?? counter, TraceMembers.Gauge, (owner, file) => Read(counter, owner, file));
+        var registration = new Registration(named ?? counter, TraceMembers.Gauge, (owner, file) =>
+            Read(counter, owner, file)
+        );
         if ((WatchLimits.Of(counter, source.Unconstructed) ?? registration.ObstacleIn(edit)) is { } obstacle)
             return WatchEdit.Refuse(edit, obstacle + ".");
         return WatchEdit.AddToConstructors(registration, edit, declaration);

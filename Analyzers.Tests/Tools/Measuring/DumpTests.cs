@@ -99,7 +99,10 @@ public sealed partial class DumpTests
     [Theory]
     [InlineData(OptimizationLevel.Release, "0")]
     [InlineData(OptimizationLevel.Debug, "1")]
-    public async Task EachShape_GetsItsRow_AndTheRowsAddUpToTheLiveHeap(OptimizationLevel optimization, string usesServerGc)
+    public async Task EachShape_GetsItsRow_AndTheRowsAddUpToTheLiveHeap(
+        OptimizationLevel optimization,
+        string usesServerGc
+    )
     {
         if (optimization == OptimizationLevel.Debug)
             LongTests.SkipUnlessEnabled();
@@ -146,23 +149,19 @@ public sealed partial class DumpTests
     }
 
     [Fact]
-    public async Task TakenDump_IsPrivateAndDeleted_AlsoIfItIsOfAnotherProgram()
+    public async Task TakenDump_IsDeletedAtOnce_AndIsRefusedForAnotherSolution()
     {
         LongTests.SkipUnlessEnabled();
         using var program = new TestProgram(TestProgram.Idle);
         var (process, _) = await program.StartAsync();
-        string folder;
 
-        using (var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent))
-        {
-            folder = Path.GetDirectoryName(snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName)!;
-            if (OperatingSystem.IsLinux())
-                Assert.Equal("700", Convert.ToString((int)File.GetUnixFileMode(folder), 8));
-            var failure = Assert.Throws<BadInputException>(() => Measure(snapshot, CacheSources.Load("class Other;")));
-            Assert.Contains("has no assembly of this solution", failure.Message);
-        }
+        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        var failure = Assert.Throws<BadInputException>(() => Measure(snapshot, CacheSources.Load("class Other;")));
 
-        Assert.False(Directory.Exists(folder));
+        var path = snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName;
+        Assert.EndsWith(".dmp", path);
+        Assert.False(Directory.Exists(Path.GetDirectoryName(path)));
+        Assert.Contains("has no assembly of this solution", failure.Message);
         Assert.False(process.HasExited);
     }
 

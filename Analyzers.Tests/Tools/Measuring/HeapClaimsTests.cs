@@ -45,7 +45,9 @@ public sealed class HeapClaimsTests
         var engine = _heap.Object("Engine", ("_scratch", _heap.Buffer(1000)));
         var calls = Enumerable
             .Range(0, 2)
-            .Select(_ => _heap.Object("Call", ("Engine", engine), ("Body", _heap.Buffer(1)), ("_warned", _heap.Buffer(10))));
+            .Select(_ =>
+                _heap.Object("Call", ("Engine", engine), ("Body", _heap.Buffer(1)), ("_warned", _heap.Buffer(10)))
+            );
         _heap.Service("Server", ("_calls", _heap.List([.. calls])));
 
         AssertClaims("Engine._scratch: 1000", "Call._warned: 20", "Server._calls: 2");
@@ -56,7 +58,9 @@ public sealed class HeapClaimsTests
     [InlineData(17, "Store._shards: 17")]
     public void ObjectsWithACollection_AreServices_IfTheyAreFew(int count, string claim)
     {
-        var shards = Enumerable.Range(0, count).Select(_ => _heap.Object("Shard", ("_log", _heap.List(_heap.Buffer(1)))));
+        var shards = Enumerable
+            .Range(0, count)
+            .Select(_ => _heap.Object("Shard", ("_log", _heap.List(_heap.Buffer(1)))));
         _heap.Service("Store", ("_shards", _heap.List([.. shards])));
 
         AssertClaims(claim);
@@ -140,7 +144,8 @@ public sealed class HeapClaimsTests
             for (var count = 0; count < 30; count++)
             {
                 var (size, type) = (random.Next(1000), $"Class{random.Next(8)}");
-                var node = random.Next(2) == 0 ? heap.List(heap.Buffer(size)) : heap.Object(type, ("Data", heap.Buffer(size)));
+                var node =
+                    random.Next(2) == 0 ? heap.List(heap.Buffer(size)) : heap.Object(type, ("Data", heap.Buffer(size)));
                 heap.Refer(owners[random.Next(owners.Count)], node, TestHeap.Field(type, fields[random.Next(4)]));
                 owners.Add(node);
                 heap.Refer(node, owners[random.Next(1, owners.Count)]);

@@ -94,7 +94,10 @@ public sealed class HeapReportTests
             """,
             json["rows"]![0]!.ToJsonString()
         );
-        Assert.Equal("""[{"name":"Shop.Cache._bytes","bytes":7900000}]""", json["rows"]![1]!["counters"]!.ToJsonString());
+        Assert.Equal(
+            """[{"name":"Shop.Cache._bytes","bytes":7900000}]""",
+            json["rows"]![1]!["counters"]!.ToJsonString()
+        );
         Assert.Equal("""[{"isDefault":true,"bytes":7900000}]""", json["traces"]!.ToJsonString());
     }
 
@@ -105,10 +108,16 @@ public sealed class HeapReportTests
     [InlineData(50, false, true)]
     public void UnreachedOldObjects_CauseADoubt_SoonerIfAThreadWasRunning(long megabytes, bool isRunning, bool doubts)
     {
-        var report = s_join.Value(new(_heap.ToGraph()) { UnreachedBytes = megabytes * MB, HasRunningThread = isRunning });
+        var report = s_join.Value(
+            new(_heap.ToGraph()) { UnreachedBytes = megabytes * MB, HasRunningThread = isRunning }
+        );
 
         Assert.All(
-            [new TextHeapReport(report, hasColors: false).Render(), new HtmlHeapReport(report).Render(), JsonHeapReport.Render(report)],
+            [
+                new TextHeapReport(report, hasColors: false).Render(),
+                new HtmlHeapReport(report).Render(),
+                JsonHeapReport.Render(report),
+            ],
             text => Assert.Equal(doubts, text.Contains($"has kept another {megabytes}.0 MB", StringComparison.Ordinal))
         );
     }
@@ -157,7 +166,11 @@ public sealed class HeapReportTests
         Assert.Equal(["100%", "0%", "35.71%", "14.29%"], bars[..4]);
         Assert.Contains("Seen.Add(cache.Get(1))", await page.EvaluateExpressionAsync<string>("panel.textContent"));
         Assert.Empty(await page.QuerySelectorAllAsync("b"));
-        Assert.True(await page.EvaluateExpressionAsync<bool>("all('html, main').every(box => box.scrollWidth <= box.clientWidth)"));
+        Assert.True(
+            await page.EvaluateExpressionAsync<bool>(
+                "all('html, main').every(box => box.scrollWidth <= box.clientWidth)"
+            )
+        );
         Assert.Empty(errors);
         Assert.DoesNotContain('\e', new TextHeapReport(report, hasColors: false).Render());
     }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Tools.Measuring;
 
@@ -35,14 +36,18 @@ public sealed class MeasureErrorTests : IDisposable
     [InlineData("fix ~ --measured ~/missing.json", "Cannot read")]
     [InlineData("fix ~ --measured ~/good.json --measured ~/text.dmp", "text.dmp' is no report")]
     [InlineData("fix ~ --measured ~/good.json --watch", "Choose one")]
-    public async Task BadArgument_GivesItsCause(string line, string cause) => Assert.Contains(cause, await ErrorOfAsync(line));
+    public async Task BadArgument_GivesItsCause(string line, string cause) =>
+        Assert.Contains(cause, await ErrorOfAsync(line));
 
     [Theory]
     [InlineData("""{ "version": 2, "rows": 5 }""", "has version 2")]
     [InlineData("""{ "liveBytes": 1, "rows": [] }""", "'version'")]
     [InlineData("""{ "version": 1, "liveBytes": 0, "rows": [] }""", "a positive 'liveBytes'")]
     [InlineData("""{ "version": 1, "liveBytes": 1, "rows": [null] }""", "rows with 'holders'")]
-    [InlineData("""{ "version": 1, "liveBytes": 1, "rows": [{ "holders": [null], "bytes": 1 }] }""", "rows with 'holders'")]
+    [InlineData(
+        """{ "version": 1, "liveBytes": 1, "rows": [{ "holders": [null], "bytes": 1 }] }""",
+        "rows with 'holders'"
+    )]
     [InlineData("null", "is no report")]
     public async Task BadReport_GivesItsCause(string json, string cause)
     {
@@ -70,13 +75,34 @@ public sealed class MeasureErrorTests : IDisposable
         using var program = new TestProgram(TestProgram.Idle);
 
         var (first, _) = await program.StartAsync(("DOTNET_EnableDiagnostics", "0"));
-        Assert.Contains($"Process {first.Id} has diagnostics off", await ErrorOfAsync($"measure ~ --name {program.Name}"));
+        Assert.Contains(
+            $"Process {first.Id} has diagnostics off",
+            await ErrorOfAsync($"measure ~ --name {program.Name}")
+        );
 
         var (second, _) = await program.StartAsync();
         Assert.EndsWith(
             $"--process-id: {Math.Min(first.Id, second.Id)}, {Math.Max(first.Id, second.Id)}.",
             await ErrorOfAsync($"measure ~ --name {program.Name}")
         );
+    }
+
+    [Fact]
+    public async Task TemporaryFolderOfTheTool_GetsTheDump_WhicheverTheProgramHas()
+    {
+        LongTests.SkipUnlessEnabled();
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
+        using var program = new TestProgram(TestProgram.Idle);
+        var (process, _) = await program.StartAsync();
+        var missing = Path.Combine(_folder.Path, "missing");
+
+        var result = await _folder.RunAsync(
+            ".",
+            new() { ["TMPDIR"] = missing },
+            [typeof(Tool.Program).Assembly.Location, "measure", "--process-id", $"{process.Id}"]
+        );
+
+        Assert.StartsWith($"Cannot write a dump to '{missing}/'.", result.EndedWith(2).Output);
     }
 
     private async Task<string> ErrorOfAsync(string line)

@@ -16,7 +16,9 @@ internal sealed class TestProgram : IDisposable
     public TestProgram(string source, OptimizationLevel optimization = OptimizationLevel.Release)
     {
         var library = CacheSources.Load(source, Name, OutputKind.ConsoleApplication);
-        var compilation = library.Compilation.WithOptions(library.Compilation.Options.WithOptimizationLevel(optimization));
+        var compilation = library.Compilation.WithOptions(
+            library.Compilation.Options.WithOptimizationLevel(optimization)
+        );
         Project = library with { Compilation = compilation };
         using (var file = File.Create(PathOf($"{Name}.dll")))
             Assert.True(compilation.Emit(file).Success);
@@ -37,7 +39,11 @@ internal sealed class TestProgram : IDisposable
     /// <summary>Returns the process and its first line.</summary>
     public async Task<(Process Process, string Line)> StartAsync(params (string Name, string Value)[] variables)
     {
-        var start = new ProcessStartInfo("dotnet", [PathOf($"{Name}.dll")]) { RedirectStandardInput = true, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("dotnet", [PathOf($"{Name}.dll")])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
         foreach (var (name, value) in variables)
             start.Environment[name] = value;
         var process = Process.Start(start)!;

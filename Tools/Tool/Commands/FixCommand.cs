@@ -54,7 +54,9 @@ internal sealed class FixCommand : Command
         );
         List<StoredReport> measurements = [.. (parsed.GetValue(_measured) ?? []).Select(JsonHeapReport.Read)];
         if (measurements is not [] && parsed.GetValue(_watch))
-            throw new BadInputException("--watch changes each warned field, and --measured only the large ones. Choose one.");
+            throw new BadInputException(
+                "--watch changes each warned field, and --measured only the large ones. Choose one."
+            );
 
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
         var result = await new SolutionFix(settings, _terminal)

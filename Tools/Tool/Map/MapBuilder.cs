@@ -49,14 +49,7 @@ internal static class MapBuilder
             notes.Add(
                 $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"
             );
-        return new(
-            name,
-            folder,
-            caches,
-            [.. CountersOf(linked)],
-            notes,
-            (failure ?? collections.Failure) is null
-        )
+        return new(name, folder, caches, [.. CountersOf(linked)], notes, (failure ?? collections.Failure) is null)
         {
             Collections = [.. CollectionsOf(collections)],
         };

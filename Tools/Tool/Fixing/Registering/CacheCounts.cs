@@ -26,18 +26,27 @@ internal sealed class CacheCounts
 
     public static List<CacheCount> In(FlowGraph graph) => new CacheCounts(graph).All();
 
-    private List<CacheCount> All() => [.. _storage.GroupBy(slot => slot.Field!.ContainingType, SymbolEqualityComparer.Default).Select(fields => Of([.. fields]))];
+    private List<CacheCount> All() =>
+        [
+            .. _storage
+                .GroupBy(slot => slot.Field!.ContainingType, SymbolEqualityComparer.Default)
+                .Select(fields => Of([.. fields])),
+        ];
 
     private CacheCount Of(List<AccessSlot> storage)
     {
         var counted = storage.Find(slot => _counts.Of(slot) is not null);
-        var counter = counted is null ? SpareCounterBeside(storage[0]) : PlaceSymbols.AsWritten(_counts.Of(counted)!.Counter);
+        var counter = counted is null
+            ? SpareCounterBeside(storage[0])
+            : PlaceSymbols.AsWritten(_counts.Of(counted)!.Counter);
         var isInTrace =
             (counter is not null && (IsOfRuntime(counter) || _traceInputs.Has(counter)))
             || storage.SelectMany(_counts.AllOf).Any(count => IsOfRuntime(count.Counter));
 
         // A watch that charges the entries has them in the trace already. A gauge would add them again.
-        var isCharged = storage.Exists(slot => _watches.Of(slot) is { } watch && WatchCall.Of(watch.Call, _graph)!.IsCharged);
+        var isCharged = storage.Exists(slot =>
+            _watches.Of(slot) is { } watch && WatchCall.Of(watch.Call, _graph)!.IsCharged
+        );
         return new(
             (counted ?? storage[0]).Field!,
             [.. storage.Where(slot => !_watches.HasCallFor(slot)).Select(slot => slot.Field!)],
@@ -50,9 +59,15 @@ internal sealed class CacheCounts
     private ISymbol? SpareCounterBeside(AccessSlot storage)
     {
         var cache = storage.Field!.ContainingType;
-        var inUse = FieldsBeside(storage).Select(slot => _counts.Of(slot)?.Counter).OfType<ISymbol>().Select(PlaceSymbols.AsWritten);
+        var inUse = FieldsBeside(storage)
+            .Select(slot => _counts.Of(slot)?.Counter)
+            .OfType<ISymbol>()
+            .Select(PlaceSymbols.AsWritten);
         var counters = cache.GetMembers().Where(member => _graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);
-        return counters.Select(PlaceSymbols.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only] ? only : null;
+        return
+            counters.Select(PlaceSymbols.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only]
+            ? only
+            : null;
     }
 
     private static IEnumerable<AccessSlot> FieldsBeside(AccessSlot storage) =>
@@ -71,5 +86,7 @@ internal sealed record CacheCount(ISymbol Storage, IReadOnlyList<ISymbol> Unwatc
 {
     /// <summary>The counter, if it needs a gauge and is declared in the source.</summary>
     public WatchedField? ToGauge =>
-        !IsInTrace && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] } ? WatchedField.Of(Counter) : null;
+        !IsInTrace && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] }
+            ? WatchedField.Of(Counter)
+            : null;
 }

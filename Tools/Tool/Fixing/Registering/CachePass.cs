@@ -34,14 +34,22 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
         foreach (var cache in caches)
         {
             var kind = KindOfWatch(cache, cache.ToGauge is { } counter ? refused.GetValueOrDefault(counter) : null);
-            storage.AddRange(cache.Unwatched.Select(WatchedField.Of).Where(field => !tried.ContainsKey(field)).Select(field => field with { Kind = kind }));
+            storage.AddRange(
+                cache
+                    .Unwatched.Select(WatchedField.Of)
+                    .Where(field => !tried.ContainsKey(field))
+                    .Select(field => field with { Kind = kind })
+            );
         }
 
         Watched.UnionWith(storage.Select(AsHolder));
         return await _registrations.WatchAsync(solution, storage, (field, reason) =>
         {
             Watched.Remove(AsHolder(field));
-            var effect = field.Kind == WatchKind.Cache ? "The trace lacks a cache." : "The holders are also charged for bytes that are still cached.";
+            var effect =
+                field.Kind == WatchKind.Cache
+                    ? "The trace lacks a cache."
+                    : "The holders are also charged for bytes that are still cached.";
             Notes.Add($"{effect} '{field.Id.Split(':')[^1]}' cannot be watched, because {reason}");
         });
 
@@ -56,7 +64,9 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
         if (whyNoGauge is not null)
         {
             if (cache.Unwatched is [])
-                Notes.Add($"The trace lacks a cache. '{MemberWords.Of(cache.Counter!)}' cannot get a gauge, because {whyNoGauge}");
+                Notes.Add(
+                    $"The trace lacks a cache. '{MemberWords.Of(cache.Counter!)}' cannot get a gauge, because {whyNoGauge}"
+                );
             return WatchKind.Cache;
         }
 

@@ -18,7 +18,9 @@ internal sealed class MeasuredHolders(LinkedProjects linked)
     ).ToLookup(PlaceNames.Full);
 
     public IEnumerable<MeasuredHolder> Of(StoredRow row) =>
-        row.Holders.Select((name, index) => new MeasuredHolder(name, FieldOf(name, row.Details.ElementAtOrDefault(index))));
+        row.Holders.Select(
+            (name, index) => new MeasuredHolder(name, FieldOf(name, row.Details.ElementAtOrDefault(index)))
+        );
 
     /// <summary>Classes in two assemblies, or with different numbers of type parameters, can have one name. The details tell them apart.</summary>
     private ISymbol? FieldOf(string name, StoredHolder? details)

@@ -5,7 +5,6 @@ using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring;
 using MemTrace.Tool.Measuring.Reports;
-using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;
@@ -22,25 +21,13 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
     /// <summary>The large holders whose bytes stay out of the trace, each with the reason.</summary>
     public List<(string Holder, string Reason)> Left { get; } = [];
 
-    /// <summary>About large rows that no fix is meant for.</summary>
+    /// <summary>About the large rows that the trace lacks, and that need no watch or can have none.</summary>
     public List<string> Notes { get; } = [];
 
     public async Task<Solution> RunAsync(Solution solution, HolderFindings found)
     {
-        var (names, graph) = (new MeasuredHolders(found.Projects), found.NewGraph(default));
-        var (states, pins) = (new FieldStates(MapBuilder.Of(found, name: "", folder: ""), graph), new Pins(graph));
         solution = await caches.RunAsync(solution, found);
-        List<Row> rows =
-        [
-            .. from report in reports
-            from stored in report.Rows
-            let row = new Row(report, stored, [.. names.Of(stored)])
-            where !row.Holders.Exists(holder => IsCovered(holder, stored.State))
-            select row,
-        ];
-        Notes.AddRange(LargeAmong(rows.Where(row => row.IsOfLibrary)).Select(large => $"{large}. Only fields of the solution can be watched."));
-        rows.RemoveAll(row => row.IsOfLibrary);
-
+        var rows = OpenRows(found);
         while (LargeAmong(rows).Find(large => !_tried.ContainsKey(large.Holder)) is { Holder: var next })
         {
             solution = await WatchAsync(solution, next, found);
@@ -48,16 +35,41 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
                 rows.RemoveAll(row => row.Holders.Contains(next));
         }
 
-        Left.AddRange(LargeAmong(rows).Select(large => ($"{large}.", $"It cannot be watched, because {_tried[large.Holder]}")));
+        Left.AddRange(
+            LargeAmong(rows).Select(large => ($"{large}.", $"It cannot be watched, because {_tried[large.Holder]}"))
+        );
         return solution;
+    }
+
+    /// <summary>The rows of the solution that nothing counts. It notes the other large ones that the trace lacks.</summary>
+    private List<Row> OpenRows(HolderFindings found)
+    {
+        var (names, counts) = (new MeasuredHolders(found.Projects), new FieldCoverage(found));
+        var all = reports
+            .SelectMany(report => report.Rows, (report, row) => new Row(report, row, [.. names.Of(row)]))
+            .ToList();
+        Notes.AddRange(
+            LargeAmong(all.Where(row => row.IsOfLibrary))
+                .Select(large => $"{large}. Only fields of the solution can be watched.")
+        );
+        Notes.AddRange(
+            from large in LargeAmong(all)
+            where large.Holder.Field is not null && !IsWatchedAsCache(large.Holder.Field)
+            let counter = counts.CounterOutsideTrace(large.Holder.Field!)
+            where counter is not null
+            select $"{large}. The trace lacks its counter '{MemberWords.Of(counter)}'. Give that a Gauge."
+        );
+        return all.FindAll(row =>
+            !row.IsOfLibrary && !row.Holders.Exists(holder => IsCovered(holder, row.Stored.State))
+        );
 
         // The source decides for a field, because it may have changed since the measurement.
         bool IsCovered(MeasuredHolder holder, string? storedState) =>
             holder.Field is { } field
-                ? caches.Watched.Contains(WatchedField.Of(field)) || IsCountedOrCache(states.Of(field))
+                ? IsWatchedAsCache(field) || counts.Covers(field)
                 : storedState == MapState.Counted.Name || storedState == MapState.Tracked.Name;
 
-        bool IsCountedOrCache(FieldState field) => field.IsWatched || (field.IsCovered && !pins.AreOnlyCountOf(field));
+        bool IsWatchedAsCache(ISymbol field) => caches.Watched.Contains(WatchedField.Of(field));
     }
 
     private static List<LargeHolder> LargeAmong(IEnumerable<Row> rows) =>
@@ -66,7 +78,11 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
                 from row in rows
                 from holder in row.Holders
                 group row.Stored.Bytes by (holder, row.Report) into same
-                let large = new LargeHolder(same.Key.holder, same.Sum(bytes => (double)bytes), same.Key.Report.LiveBytes)
+                let large = new LargeHolder(
+                    same.Key.holder,
+                    same.Sum(bytes => (double)bytes),
+                    same.Key.Report.LiveBytes
+                )
                 where large.Share >= LargeShare
                 orderby large.Share descending
                 select large
@@ -85,7 +101,9 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
         }
 
         _tried[measured] = null;
-        var holder = found.Holders.FirstOrDefault(one => one.Kind == HolderKind.Field && SymbolFacts.Same(one.Symbol, field));
+        var holder = found.Holders.FirstOrDefault(one =>
+            one.Kind == HolderKind.Field && SymbolFacts.Same(one.Symbol, field)
+        );
         return await new Registrations(edits).ApplyAsync(
             solution,
             [WatchedField.Of(field)],
@@ -98,7 +116,8 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
     {
         /// <summary>It is the libraries' row, or that of a library's cache.</summary>
         public bool IsOfLibrary =>
-            Holders.TrueForAll(holder => holder.Field is null) && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name);
+            Holders.TrueForAll(holder => holder.Field is null)
+            && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name);
     }
 
     private sealed record LargeHolder(MeasuredHolder Holder, double Bytes, long LiveBytes)
@@ -106,6 +125,9 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
         public double Share => Bytes / LiveBytes;
 
         public override string ToString() =>
-            string.Create(CultureInfo.InvariantCulture, $"'{Holder.Name}' has {Megabytes.Of((long)Bytes)} MB, {Share * 100:F0}% of the live heap");
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"'{Holder.Name}' has {Megabytes.Of((long)Bytes)} MB, {Share * 100:F0}% of the live heap"
+            );
     }
 }

@@ -36,5 +36,7 @@ internal static class MeasuredWatch
     private static bool HoldsOnlyCode(ITypeSymbol type) =>
         Graphs
             .Closure([type], outer => ValueShape.ArgumentsOf(outer).TakeLast(1))
-            .Exists(part => part.TypeKind == TypeKind.Delegate || part.ToDisplayString().TrimEnd('?') == typeof(Task).FullName);
+            .Exists(part =>
+                part.TypeKind == TypeKind.Delegate || part.ToDisplayString().TrimEnd('?') == typeof(Task).FullName
+            );
 }

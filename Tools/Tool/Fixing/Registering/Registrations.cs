@@ -9,7 +9,11 @@ namespace MemTrace.Tool.Fixing.Registering;
 /// <summary>Writes calls of <c>Watch</c> and <c>Gauge</c>. It keeps only edits that compile, and gives the reason for each other one.</summary>
 internal sealed class Registrations(SolutionEdits edits)
 {
-    public Task<Solution> WatchAsync(Solution solution, IEnumerable<WatchedField> fields, Action<WatchedField, string> refuse) =>
+    public Task<Solution> WatchAsync(
+        Solution solution,
+        IEnumerable<WatchedField> fields,
+        Action<WatchedField, string> refuse
+    ) =>
         ApplyAsync(
             solution,
             fields,
@@ -25,7 +29,11 @@ internal sealed class Registrations(SolutionEdits edits)
     /// <param name="solution">The code.</param>
     /// <param name="counters">Each counter, with the name of the field whose bytes it counts.</param>
     /// <param name="refuse">Gets the reason as a clause.</param>
-    public Task<Solution> GaugeAsync(Solution solution, Dictionary<WatchedField, string> counters, Action<WatchedField, string> refuse) =>
+    public Task<Solution> GaugeAsync(
+        Solution solution,
+        Dictionary<WatchedField, string> counters,
+        Action<WatchedField, string> refuse
+    ) =>
         ApplyAsync(
             solution,
             counters.Keys,
@@ -77,7 +85,10 @@ internal sealed class Registrations(SolutionEdits edits)
         {
             var source = (await AnalyzedDocument.OfAsync(document, default))!;
             var symbol = DocumentationCommentId.GetFirstSymbolForDeclarationId(field.Id, source.Model.Compilation);
-            if (symbol is { DeclaringSyntaxReferences: [var declaration, ..] } && declaration.SyntaxTree == source.Root.SyntaxTree)
+            if (
+                symbol is { DeclaringSyntaxReferences: [var declaration, ..] }
+                && declaration.SyntaxTree == source.Root.SyntaxTree
+            )
                 return (source, await declaration.GetSyntaxAsync());
         }
 

@@ -13,9 +13,8 @@ internal sealed class TraceInputs(FlowGraph graph)
 {
     private HashSet<ISymbol> Numbers =>
         field ??= new(
-            Graphs.Closure(
-                Arguments().SelectMany(NumbersIn),
-                number => ImplementationsOf(number).Concat(DefinitionsOf(number).SelectMany(NumbersIn))
+            Graphs.Closure(Arguments().SelectMany(NumbersIn), number =>
+                ImplementationsOf(number).Concat(DefinitionsOf(number).SelectMany(NumbersIn))
             ),
             SymbolEqualityComparer.Default
         );
@@ -33,7 +32,10 @@ internal sealed class TraceInputs(FlowGraph graph)
     /// <summary>The variables, properties and methods in some code that give a number.</summary>
     private IEnumerable<ISymbol> NumbersIn(SyntaxNode code)
     {
-        if (graph.Projects.Projects.FirstOrDefault(one => one.Compilation.ContainsSyntaxTree(code.SyntaxTree)) is not { } project)
+        if (
+            graph.Projects.Projects.FirstOrDefault(one => one.Compilation.ContainsSyntaxTree(code.SyntaxTree))
+            is not { } project
+        )
             return [];
         var model = graph.ModelOf(project, code.SyntaxTree);
         return from name in code.DescendantNodesAndSelf().OfType<SimpleNameSyntax>()
@@ -57,6 +59,8 @@ internal sealed class TraceInputs(FlowGraph graph)
 
     private IEnumerable<ISymbol> ImplementationsOf(ISymbol number) =>
         (number as IMethodSymbol ?? (number as IPropertySymbol)?.GetMethod) is { } method
-            ? graph.Dispatch.ImplementationsOf(method, method.ContainingType).Select(one => (one.AssociatedSymbol ?? one).OriginalDefinition)
+            ? graph
+                .Dispatch.ImplementationsOf(method, method.ContainingType)
+                .Select(one => (one.AssociatedSymbol ?? one).OriginalDefinition)
             : [];
 }

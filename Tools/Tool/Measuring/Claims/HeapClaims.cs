@@ -55,7 +55,9 @@ internal sealed class HeapClaims
         var claim = _ofPlaces[place];
         Dictionary<Claim, Claim> jointWith = [];
         Stack<int> pending = [];
-        foreach (var value in values.Where(value => !_holders.IsStop(value) || _graph.TypeOf(value).IsLibraryCollection))
+        foreach (
+            var value in values.Where(value => !_holders.IsStop(value) || _graph.TypeOf(value).IsLibraryCollection)
+        )
             Visit(value);
         while (pending.TryPop(out var node))
         {

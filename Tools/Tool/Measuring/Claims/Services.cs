@@ -39,7 +39,8 @@ internal sealed class Services(HeapGraph graph)
     }
 
     private IEnumerable<int> CollectionsOf(int node) =>
-        TargetsOf(node).Where(target => graph.TypeOf(target) is { IsLibraryCollection: true } or { IsOwnCollection: true });
+        TargetsOf(node)
+            .Where(target => graph.TypeOf(target) is { IsLibraryCollection: true } or { IsOwnCollection: true });
 
     private IEnumerable<int> TargetsOf(int node)
     {

@@ -32,16 +32,23 @@ internal sealed class CounterValues(DumpMemory memory, DumpPlaces places, Func<P
     private IEnumerable<(TField Field, Place Place)> CountersAmong<TField>(IEnumerable<TField> fields)
         where TField : ClrField =>
         from field in fields
-        where field.ElementType is >= ClrElementType.Int32 and <= ClrElementType.UInt64 or ClrElementType.NativeInt or ClrElementType.NativeUInt
+        where
+            field.ElementType
+                is >= ClrElementType.Int32
+                    and <= ClrElementType.UInt64
+                    or ClrElementType.NativeInt
+                    or ClrElementType.NativeUInt
         let place = places.Of(field)
         where place is not null && isCounter(place)
         select (field, place);
 
     private void Add(Place place, ClrField field, ulong address) =>
-        Sums[place] = Sums.GetValueOrDefault(place) + field switch
-        {
-            { ElementType: ClrElementType.UInt32 } => memory.NumberAt<uint>(address),
-            { Size: sizeof(int) } => memory.NumberAt<int>(address),
-            _ => memory.NumberAt<long>(address),
-        };
+        Sums[place] =
+            Sums.GetValueOrDefault(place)
+            + field switch
+            {
+                { ElementType: ClrElementType.UInt32 } => memory.NumberAt<uint>(address),
+                { Size: sizeof(int) } => memory.NumberAt<int>(address),
+                _ => memory.NumberAt<long>(address),
+            };
 }

@@ -23,7 +23,12 @@ internal sealed record DumpContent(HeapGraph Graph)
     /// <param name="isCounter">Whether a field has <c>[CountsMemory]</c>.</param>
     /// <param name="terminal">Shows the progress.</param>
     /// <exception cref="BadInputException">The dump is damaged, or is of another program.</exception>
-    public static DumpContent Read(Dump dump, IReadOnlySet<string> ownAssemblies, Func<Place, bool> isCounter, Terminal terminal) =>
+    public static DumpContent Read(
+        Dump dump,
+        IReadOnlySet<string> ownAssemblies,
+        Func<Place, bool> isCounter,
+        Terminal terminal
+    ) =>
         dump.Read(() =>
         {
             var (runtime, graph) = (dump.Runtime, new HeapGraph());
@@ -34,7 +39,10 @@ internal sealed record DumpContent(HeapGraph Graph)
                 throw dump.Refusal("has no assembly of this solution. Name the solution that builds the program.");
 
             var layouts = new TypeLayouts(runtime.Heap, memory, names, places, graph);
-            var (roots, reader) = (new DumpRoots(runtime, memory, places), new GraphReader(runtime, memory, layouts, graph));
+            var (roots, reader) = (
+                new DumpRoots(runtime, memory, places),
+                new GraphReader(runtime, memory, layouts, graph)
+            );
             var (counters, traces) = (new CounterValues(memory, places, isCounter), new TraceTotals(runtime));
             terminal.ShowProgress("Reading objects");
             counters.AddStatics(roots.TypesWithStatics, runtime.AppDomains[0]);

@@ -28,7 +28,10 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
             return null;
 
         // In an optimized build, a state machine is a struct in a library's object.
-        if (field is { IsValueType: true, Name: "StateMachine" } && FieldAt(field.Type, offset - field.Offset) is { } variable)
+        if (
+            field is { IsValueType: true, Name: "StateMachine" }
+            && FieldAt(field.Type, offset - field.Offset) is { } variable
+        )
             field = variable;
         if (IsOwn(field.ContainingType.Module))
             return Of(field);
@@ -53,7 +56,8 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
                 : new(field is ClrInstanceField ? PlaceKind.Field : PlaceKind.Static, assembly, name, field.Name ?? "");
         }
 
-        var isAsync = type.EnumerateInterfaces().Any(one => one.Name == "System.Runtime.CompilerServices.IAsyncStateMachine");
+        var isAsync = type.EnumerateInterfaces()
+            .Any(one => one.Name == "System.Runtime.CompilerServices.IAsyncStateMachine");
 
         // The 'this' of an asynchronous lambda is its closure, which has its variables.
         var isUsersObject = field.Name == "<>4__this" && name == $"{written}+{generated}";

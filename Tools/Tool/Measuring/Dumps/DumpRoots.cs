@@ -16,7 +16,12 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
 
     /// <summary>The solution's types with static fields. A dump does not list the instantiations of a generic type.</summary>
     public List<ClrType> TypesWithStatics =>
-        field ??= [.. runtime.EnumerateModules().Where(places.IsOwn).SelectMany(module => module.EnumerateTypesWithStaticFields())];
+        field ??= [
+            .. runtime
+                .EnumerateModules()
+                .Where(places.IsOwn)
+                .SelectMany(module => module.EnumerateTypesWithStaticFields()),
+        ];
 
     /// <summary>The address of each static reference in the solution, and its field.</summary>
     public IEnumerable<(ulong Address, Place? Place)> StaticSlots()
@@ -51,7 +56,10 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
     /// <summary>A variable of a library's method goes to the nearest caller in the solution.</summary>
     private IEnumerable<(ulong, Place?)> LocalsOf(ClrThread thread)
     {
-        var frames = thread.EnumerateStackTrace().Where(frame => frame.Method is { } method && places.IsOwn(method.Type.Module)).ToList();
+        var frames = thread
+            .EnumerateStackTrace()
+            .Where(frame => frame.Method is { } method && places.IsOwn(method.Type.Module))
+            .ToList();
         return from root in thread.EnumerateStackRoots()
             let caller = frames.Find(frame => frame.StackPointer >= (root.StackFrame?.StackPointer ?? 0))
             select (root.Object.Address, caller is null ? null : places.Of(caller.Method!));

@@ -53,7 +53,8 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
 
     /// <summary>Whether <see cref="Read"/> has reached the object that starts at an address.</summary>
     public bool IsLive(ulong address) =>
-        _numbersOfPages.GetValueOrDefault(address / DumpMemory.PageSize) is { } numbers && numbers[IndexOf(address)] != HeapGraph.Roots;
+        _numbersOfPages.GetValueOrDefault(address / DumpMemory.PageSize) is { } numbers
+        && numbers[IndexOf(address)] != HeapGraph.Roots;
 
     private void AddRoots(DumpRoots roots)
     {
@@ -80,7 +81,9 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
             var chunk = Load(start, (int)Math.Min(left, bytesPerChunk));
             for (var element = 0; element < chunk.Length; element += stride)
             {
-                var place = layout.MayHaveStatics ? _staticSlots.GetValueOrDefault(start + (ulong)element) : HeapGraph.NoPlace;
+                var place = layout.MayHaveStatics
+                    ? _staticSlots.GetValueOrDefault(start + (ulong)element)
+                    : HeapGraph.NoPlace;
                 foreach (var slot in layout.Slots)
                     Add(owner, MemoryMarshal.Read<nuint>(chunk[(element + slot.Offset)..]), place);
             }
@@ -116,7 +119,11 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
     /// <summary>Null outside the collected heap. String literals are there, and the collector does not count them.</summary>
     private int[]? NumbersAround(ulong address)
     {
-        ref var numbers = ref CollectionsMarshal.GetValueRefOrAddDefault(_numbersOfPages, address / DumpMemory.PageSize, out _);
+        ref var numbers = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _numbersOfPages,
+            address / DumpMemory.PageSize,
+            out _
+        );
         if (numbers is null && runtime.Heap.GetSegmentByAddress(address) is { Kind: not GCSegmentKind.Frozen })
             numbers = new int[DumpMemory.PageSize / _minObjectSize + 1];
         return numbers;

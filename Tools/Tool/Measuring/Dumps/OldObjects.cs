@@ -17,7 +17,12 @@ internal static class OldObjects
             _ => [segment.ObjectRange],
         };
 
-    private static long UnreachedBytesIn(MemoryRange part, DumpMemory memory, TypeLayouts layouts, Func<ulong, bool> isLive)
+    private static long UnreachedBytesIn(
+        MemoryRange part,
+        DumpMemory memory,
+        TypeLayouts layouts,
+        Func<ulong, bool> isLive
+    )
     {
         long unreached = 0;
 

@@ -24,7 +24,9 @@ internal static class ThreadStatics
             let record = memory.PointerAt(thread.Address + (ulong)index * word)
             where record != 0 && memory.PointerAt(record + ArrayOffset + 2 * word) == thread.Address
             let array = memory.PointerAt(record + ArrayOffset)
-            where thread.Runtime.Heap.GetSegmentByAddress(array) is not null && thread.Runtime.Heap.GetObject(array).IsArray
+            where
+                thread.Runtime.Heap.GetSegmentByAddress(array) is not null
+                && thread.Runtime.Heap.GetObject(array).IsArray
             select array;
         return arrays.FirstOrDefault();
     }

@@ -43,7 +43,9 @@ internal sealed class TraceTotals(ClrRuntime runtime)
     {
         try
         {
-            return long.CreateSaturating(nodes.SelectMany(AmountsAt).Aggregate(Int128.Zero, (sum, bytes) => sum + bytes));
+            return long.CreateSaturating(
+                nodes.SelectMany(AmountsAt).Aggregate(Int128.Zero, (sum, bytes) => sum + bytes)
+            );
         }
         catch (ArgumentException)
         {
@@ -66,7 +68,11 @@ internal sealed class TraceTotals(ClrRuntime runtime)
 
         HashSet<ulong> seen = [];
         var charges = node.ReadObjectField("_charges");
-        for (; !charges.IsNull && seen.Add(charges.Address); charges = charges.ReadObjectField("<NextAtNode>k__BackingField"))
+        for (
+            ;
+            !charges.IsNull && seen.Add(charges.Address);
+            charges = charges.ReadObjectField("<NextAtNode>k__BackingField")
+        )
             yield return charges.ReadField<long>("_totalBytes");
     }
 }

@@ -34,14 +34,19 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
     private HeapType Describe(ClrType type)
     {
         if (type.IsArray)
-            return new(names.Of(type)) { IsLibraryCollection = type.ContainsPointers, HasReferences = type.ContainsPointers };
+            return new(names.Of(type))
+            {
+                IsLibraryCollection = type.ContainsPointers,
+                HasReferences = type.ContainsPointers,
+            };
 
         var name = names.Of(type);
         var isOwn = places.IsOwn(type.Module);
         return new(name)
         {
             IsOwn = isOwn,
-            IsOwnCollection = isOwn && type.EnumerateInterfaces().Any(one => one.Name == "System.Collections.IEnumerable"),
+            IsOwnCollection =
+                isOwn && type.EnumerateInterfaces().Any(one => one.Name == "System.Collections.IEnumerable"),
             IsLibraryCollection = !isOwn && IsLibraryCollection(name),
             HasReferences = type.ContainsPointers,
             BaseName = isOwn && type.BaseType is { } parent ? names.Of(parent) : null,
@@ -51,7 +56,8 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
 
     private static bool IsLibraryCollection(string name)
     {
-        var isHelper = name.Contains('+', StringComparison.Ordinal) || name.Contains("Comparer", StringComparison.Ordinal);
+        var isHelper =
+            name.Contains('+', StringComparison.Ordinal) || name.Contains("Comparer", StringComparison.Ordinal);
         return name == "System.IO.Pipelines.Pipe"
             || (!isHelper && s_collectionPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal)));
     }
@@ -76,7 +82,19 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
 
         // The size includes a header before the object's address, and the offset of a field starts after its type pointer.
         return type.IsArray
-            ? [.. offsets.Select(offset => new ReferenceSlot(offset - type.StaticSize + memory.PointerSize, HeapGraph.NoPlace))]
-            : [.. offsets.Select(offset => new ReferenceSlot(offset, graph.NumberOf(places.At(type, offset - memory.PointerSize))))];
+            ?
+            [
+                .. offsets.Select(offset => new ReferenceSlot(
+                    offset - type.StaticSize + memory.PointerSize,
+                    HeapGraph.NoPlace
+                )),
+            ]
+            :
+            [
+                .. offsets.Select(offset => new ReferenceSlot(
+                    offset,
+                    graph.NumberOf(places.At(type, offset - memory.PointerSize))
+                )),
+            ];
     }
 }

@@ -16,10 +16,8 @@ internal sealed class TypeNames(DumpMemory memory) : IDisposable
     public string Of(ClrType type)
     {
         var row = type.MetadataToken & 0xFFFFFF;
-        return !type.IsArray
-            && MetadataOf(type.Module) is { } metadata
-            && row > 0
-            && row <= metadata.TypeDefinitions.Count
+        return
+            !type.IsArray && MetadataOf(type.Module) is { } metadata && row > 0 && row <= metadata.TypeDefinitions.Count
             ? NameOf(metadata, MetadataTokens.TypeDefinitionHandle(row))
             : type.Name ?? "";
     }

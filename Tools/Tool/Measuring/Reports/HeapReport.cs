@@ -26,7 +26,11 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
 
     /// <summary>Each row with a hundredth of the live heap, and those with a thousandth that still fit on a screen.</summary>
     public IReadOnlyList<HeapRow> ShownRows =>
-        [.. Rows.Where((row, index) => (row.Bytes + row.CachedBytes) * (index < RowsOnScreen ? 1000 : 100) >= LiveBytes)];
+        [
+            .. Rows.Where(
+                (row, index) => (row.Bytes + row.CachedBytes) * (index < RowsOnScreen ? 1000 : 100) >= LiveBytes
+            ),
+        ];
 
     /// <summary>What the other rows have. Null if there are none.</summary>
     public (long Bytes, string Text)? Rest =>
@@ -43,7 +47,9 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
             _ => "live, of which "
                 + string.Join(
                     ", and ",
-                    Traces.Select(trace => $"{(trace.IsDefault ? "MemoryTrace.Default" : "a root trace")} has {AmountOf(trace)}")
+                    Traces.Select(trace =>
+                        $"{(trace.IsDefault ? "MemoryTrace.Default" : "a root trace")} has {AmountOf(trace)}"
+                    )
                 ),
         };
 

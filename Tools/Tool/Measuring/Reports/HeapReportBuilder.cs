@@ -18,15 +18,26 @@ internal static class HeapReportBuilder
     /// <summary>A few collections leave this much garbage in any program.</summary>
     private const long UsualGarbage = 4_000_000;
 
-    public static HeapReport Build(DumpContent content, List<Claim> claims, Func<Place, SourceHolder> holderAt, MemoryMap map)
+    public static HeapReport Build(
+        DumpContent content,
+        List<Claim> claims,
+        Func<Place, SourceHolder> holderAt,
+        MemoryMap map
+    )
     {
         var live = content.Graph.LiveBytes;
         var isSmallLibrary = claims.ToLookup(claim =>
-            claim.Places[0] is { Kind: PlaceKind.Library } library && (library == Place.Libraries || claim.Bytes < live * LibraryShare)
+            claim.Places[0] is { Kind: PlaceKind.Library } library
+            && (library == Place.Libraries || claim.Bytes < live * LibraryShare)
         );
         var rows = isSmallLibrary[false]
             .Select(claim => new HeapRow(
-                [.. claim.Places.Select(holderAt).OrderBy(one => one.State.Rank).ThenBy(one => one.FullName, StringComparer.Ordinal)],
+                [
+                    .. claim
+                        .Places.Select(holderAt)
+                        .OrderBy(one => one.State.Rank)
+                        .ThenBy(one => one.FullName, StringComparer.Ordinal),
+                ],
                 claim.Bytes,
                 claim.CachedBytes
             ))
@@ -43,7 +54,12 @@ internal static class HeapReportBuilder
     }
 
     /// <summary>A holder keeps all that it reaches, whichever row has those bytes.</summary>
-    private static IEnumerable<MapHolder> SmallWarnings(List<Claim> claims, Func<Place, SourceHolder> holderAt, MemoryMap map, double limit)
+    private static IEnumerable<MapHolder> SmallWarnings(
+        List<Claim> claims,
+        Func<Place, SourceHolder> holderAt,
+        MemoryMap map,
+        double limit
+    )
     {
         var kept =
             from claim in claims

@@ -17,7 +17,11 @@ internal sealed class HtmlHeapReport(HeapReport report)
               <h2>{Megabytes.Of(report.LiveBytes)} MB {report.TraceSummary}</h2>
               {(report.Doubt is { } doubt ? Html.Of($"""<p class="note">{doubt}</p>""") : null)}
               {report.ShownRows.Select(Row)}
-              {(report.Rest is var (bytes, text) ? Html.Of($"<p><small>{Megabytes.Of(bytes)} MB {text}</small></p>") : null)}
+              {(
+                report.Rest is var (bytes, text)
+                    ? Html.Of($"<p><small>{Megabytes.Of(bytes)} MB {text}</small></p>")
+                    : null
+            )}
               {(report.SmallWarnings.Count > 0 ? SmallWarnings() : null)}
             </section>
             """;
@@ -45,7 +49,9 @@ internal sealed class HtmlHeapReport(HeapReport report)
 
     private Html Details(SourceHolder holder) =>
         $"""
-            <h2>{HtmlMap.Name(holder.FullName)}</h2>{(holder.Declaration is { } place ? Html.Of($"<small>{report.Map.PositionOf(place)}</small>") : null)}
+            <h2>{HtmlMap.Name(holder.FullName)}</h2>{(
+                holder.Declaration is { } place ? Html.Of($"<small>{report.Map.PositionOf(place)}</small>") : null
+            )}
             <p>{holder.State.Meaning}</p>
             <p><strong>Next:</strong> {holder.State.NextStep}</p>
             {holder.OnMap.SelectMany(_page.StoresOf)}

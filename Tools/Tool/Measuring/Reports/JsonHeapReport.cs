@@ -27,7 +27,10 @@ internal static class JsonHeapReport
         var stored = new StoredReport(Version, report.LiveBytes, [.. report.Rows.Select(Row)])
         {
             Traces = [.. report.Traces.Select(trace => new StoredTrace(trace.IsDefault, trace.Bytes))],
-            SmallWarnings = [.. report.SmallWarnings.Select(holder => new StoredWarning(holder.Name, PositionOf(holder.Place)))],
+            SmallWarnings =
+            [
+                .. report.SmallWarnings.Select(holder => new StoredWarning(holder.Name, PositionOf(holder.Place))),
+            ],
             Doubt = report.Doubt,
             Notes = report.Map.Notes,
         };
@@ -45,7 +48,9 @@ internal static class JsonHeapReport
                         PositionOf(holder.Declaration)
                     )),
                 ],
-                Counters = row.Counters.Any() ? [.. row.Counters.Select(one => new StoredCounter(one.Name, one.Bytes))] : null,
+                Counters = row.Counters.Any()
+                    ? [.. row.Counters.Select(one => new StoredCounter(one.Name, one.Bytes))]
+                    : null,
             };
 
         string? PositionOf(SourceRange? place) => place?.PositionFrom(report.Map.Folder);
@@ -60,14 +65,18 @@ internal static class JsonHeapReport
 
             // A later version may have other properties, so its number comes first.
             if (json.Deserialize<StoredHeader>(s_options) is { Version: not Version and var other })
-                throw new BadInputException($"'{path}' has version {other}, and this tool reads version {Version}. Update the tool.");
+                throw new BadInputException(
+                    $"'{path}' has version {other}, and this tool reads version {Version}. Update the tool."
+                );
             return json.Deserialize<StoredReport>(s_options) is { IsValid: true } report
                 ? report
                 : throw new JsonException("It needs a positive 'liveBytes', and rows with 'holders' and 'bytes'.");
         }
         catch (JsonException failure)
         {
-            throw new BadInputException(Words.Printable($"'{path}' is no report of 'memtrace measure --format json'. {failure.Message}"));
+            throw new BadInputException(
+                Words.Printable($"'{path}' is no report of 'memtrace measure --format json'. {failure.Message}")
+            );
         }
     }
 
@@ -89,7 +98,8 @@ internal sealed record StoredReport(int Version, long LiveBytes, IReadOnlyList<S
     /// <summary>The serializer does not check the elements of a list for null.</summary>
     [JsonIgnore]
     public bool IsValid =>
-        LiveBytes > 0 && Rows.All(row => row is { Bytes: >= 0, Holders.Count: > 0 } && row.Holders.All(name => name is not null));
+        LiveBytes > 0
+        && Rows.All(row => row is { Bytes: >= 0, Holders.Count: > 0 } && row.Holders.All(name => name is not null));
 }
 
 internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long CachedBytes = 0, string? State = null)
@@ -100,7 +110,12 @@ internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long
     public IReadOnlyList<StoredCounter>? Counters { get; init; }
 }
 
-internal sealed record StoredHolder(string Kind, string? Assembly = null, string? Id = null, string? Declaration = null);
+internal sealed record StoredHolder(
+    string Kind,
+    string? Assembly = null,
+    string? Id = null,
+    string? Declaration = null
+);
 
 internal sealed record StoredCounter(string Name, long Bytes);
 

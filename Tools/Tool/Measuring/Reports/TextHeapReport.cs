@@ -13,7 +13,9 @@ internal sealed class TextHeapReport(HeapReport report, bool hasColors)
             [
                 Paint(Bold, $"{"MB", 7} {"+cache", 7}  {"state", -9}  holder"),
                 .. report.ShownRows.Select(Row),
-                .. report.Rest is var (bytes, text) ? [$"{Megabytes.Of(bytes), 7} {"", 7}  {"", -9}  {text}"] : Array.Empty<string>(),
+                .. report.Rest is var (bytes, text)
+                    ? [$"{Megabytes.Of(bytes), 7} {"", 7}  {"", -9}  {text}"]
+                    : Array.Empty<string>(),
                 Paint(Bold, $"{Megabytes.Of(report.LiveBytes), 7} {report.TraceSummary}"),
                 .. SmallWarnings(),
                 .. report.Doubt is { } doubt ? [Paint(Yellow, doubt)] : Array.Empty<string>(),
@@ -26,7 +28,9 @@ internal sealed class TextHeapReport(HeapReport report, bool hasColors)
     {
         var state = row.State == MapState.Library ? "" : row.State.Name;
         var counter = row.CounterText is "" ? "" : $" ({row.CounterText})";
-        var place = row.Holders[0].Declaration is { } declaration ? $"  {Paint(Faint, report.Map.PositionOf(declaration))}" : "";
+        var place = row.Holders[0].Declaration is { } declaration
+            ? $"  {Paint(Faint, report.Map.PositionOf(declaration))}"
+            : "";
         return $"{Megabytes.Of(row.Bytes), 7} {row.CachedText, 7}  {Paint(row.State.Style, $"{state, -9}")}  {Words.Printable(row.Name)}{counter}{place}";
     }
 
@@ -34,8 +38,11 @@ internal sealed class TextHeapReport(HeapReport report, bool hasColors)
         report.SmallWarnings.Count == 0
             ? []
             : report
-                .SmallWarnings.Select(holder => $"  {Words.Printable(holder.Name)}  {Paint(Faint, report.Map.PositionOf(holder.Place))}")
+                .SmallWarnings.Select(holder =>
+                    $"  {Words.Printable(holder.Name)}  {Paint(Faint, report.Map.PositionOf(holder.Place))}"
+                )
                 .Prepend($"\n{HeapReport.SmallWarningsTitle}:");
 
-    private string Paint(string style, string text) => hasColors ? Apply(style, Words.Printable(text)) : Words.Printable(text);
+    private string Paint(string style, string text) =>
+        hasColors ? Apply(style, Words.Printable(text)) : Words.Printable(text);
 }

@@ -58,7 +58,10 @@ internal sealed class Dump : IDisposable
     private ClrRuntime CreateRuntime(string? runtimeFolder)
     {
         var reader = _target.DataReader;
-        if (!RuntimeInformation.IsOSPlatform(reader.TargetPlatform) || reader.Architecture != RuntimeInformation.ProcessArchitecture)
+        if (
+            !RuntimeInformation.IsOSPlatform(reader.TargetPlatform)
+            || reader.Architecture != RuntimeInformation.ProcessArchitecture
+        )
             throw Refusal($"is from {reader.TargetPlatform} on {reader.Architecture}. Measure it on such a machine.");
         if (_target.ClrVersions.FirstOrDefault(one => one.Flavor == ClrFlavor.Core) is not { } runtime)
             throw Refusal("has no .NET runtime. Native AOT and .NET Framework cannot be measured.");
@@ -70,7 +73,9 @@ internal sealed class Dump : IDisposable
     /// <summary>A small dump has only single pages of the heap. In a whole one, at most the newest parts start with an unwritten page.</summary>
     private bool HasHeap()
     {
-        var parts = Runtime.Heap.Segments.Where(segment => segment is { Length: > 0, Kind: not GCSegmentKind.Frozen }).ToList();
+        var parts = Runtime
+            .Heap.Segments.Where(segment => segment is { Length: > 0, Kind: not GCSegmentKind.Frozen })
+            .ToList();
         return parts.Count(part => _target.DataReader.ReadPointer(part.FirstObjectAddress, out _)) * 2 > parts.Count;
     }
 

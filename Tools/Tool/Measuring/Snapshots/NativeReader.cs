@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using MemTrace.Tool.Projects;
+using MemTrace.Tool.Reports;
 using Microsoft.Diagnostics.Runtime;
 
 namespace MemTrace.Tool.Measuring.Snapshots;
@@ -25,7 +26,9 @@ internal static class NativeReader
             select Path.Combine(folder, LibraryFile("mscordaccore"));
         return readers.FirstOrDefault(File.Exists)
             ?? throw new BadInputException(
-                $"The program's version of .NET is not installed in '{versions}'. Install exactly that version, and run the command again."
+                Words.Printable(
+                    $"The program ran on '{runtime.ModuleInfo.FileName}', and '{versions}' lacks that build of .NET. Install exactly that version, or measure the running process."
+                )
             );
     }
 
@@ -37,7 +40,8 @@ internal static class NativeReader
         {
             var file = FileVersionInfo.GetVersionInfo(path);
             return runtime.Version.Major > 0
-                && runtime.Version == new Version(file.FileMajorPart, file.FileMinorPart, file.FileBuildPart, file.FilePrivatePart);
+                && runtime.Version
+                    == new Version(file.FileMajorPart, file.FileMinorPart, file.FileBuildPart, file.FilePrivatePart);
         }
 
         using var reader = new BinaryReader(File.OpenRead(path));

@@ -8,12 +8,11 @@ namespace MemTrace.Tool.Measuring.Snapshots;
 
 /// <summary>A .NET process that can write a dump.</summary>
 /// <param name="Id">Its process id.</param>
+/// <param name="Client">Sends it requests.</param>
 /// <param name="ResidentBytes">Its memory in RAM. A dump is seldom smaller.</param>
 /// <param name="RuntimeFolder">Null unless it is known to run as this user, because the tool loads native code from there.</param>
-internal sealed record RunningProgram(int Id, long ResidentBytes, string? RuntimeFolder)
+internal sealed record RunningProgram(int Id, DiagnosticsClient Client, long ResidentBytes, string? RuntimeFolder)
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
-
     /// <exception cref="BadInputException">There is no such program.</exception>
     public static async Task<RunningProgram> WithIdAsync(int id)
     {
@@ -23,8 +22,13 @@ internal sealed record RunningProgram(int Id, long ResidentBytes, string? Runtim
             if (OperatingSystem.IsLinux() && UserOf(id) != UserOf(Environment.ProcessId))
                 throw new BadInputException($"Process {id} belongs to another user. Run the command as that user.");
             var folder = RuntimeFolderOf(process);
-            await ThrowIfSilentAsync(id, hasRuntime: folder is not null);
-            return new(id, process.WorkingSet64, OperatingSystem.IsLinux() ? folder : null);
+            var client = await DiagnosticPort.ConnectAsync(id)
+                ?? throw new BadInputException(
+                    folder is null
+                        ? $"Process {id} is no .NET program, or is a single file that has diagnostics off."
+                        : $"Process {id} has diagnostics off. Start it without DOTNET_EnableDiagnostics=0."
+                );
+            return new(id, client, process.WorkingSet64, OperatingSystem.IsLinux() ? folder : null);
         }
         catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or IOException)
         {
@@ -60,7 +64,8 @@ internal sealed record RunningProgram(int Id, long ResidentBytes, string? Runtim
             return process.Id != Environment.ProcessId
                 && (process.ProcessName == name || (process.ProcessName == "dotnet" && AssemblyOf(process.Id) == name));
         }
-        catch (Exception failure) when (failure is InvalidOperationException or IOException or UnauthorizedAccessException)
+        catch (Exception failure)
+            when (failure is InvalidOperationException or IOException or UnauthorizedAccessException)
         {
             // It has ended, or is hidden from this user.
             return false;
@@ -82,27 +87,9 @@ internal sealed record RunningProgram(int Id, long ResidentBytes, string? Runtim
 
     private static string? RuntimeFolderOf(Process process) =>
         Path.GetDirectoryName(
-            process.Modules.Cast<ProcessModule>().FirstOrDefault(module => module.ModuleName == NativeReader.RuntimeFile)?.FileName
+            process
+                .Modules.Cast<ProcessModule>()
+                .FirstOrDefault(module => module.ModuleName == NativeReader.RuntimeFile)
+                ?.FileName
         );
-
-    /// <summary>Asks for the environment, because no other public request is without effects. The answer is dropped.</summary>
-    private static async Task ThrowIfSilentAsync(int id, bool hasRuntime)
-    {
-        try
-        {
-            await Task.Run(new DiagnosticsClient(id).GetProcessEnvironment).WaitAsync(s_patience);
-        }
-        catch (TimeoutException)
-        {
-            throw new BadInputException($"Process {id} does not answer. It may be stopped, or held by a debugger.");
-        }
-        catch (Exception failure) when (failure is DiagnosticsClientException or IOException)
-        {
-            throw new BadInputException(
-                hasRuntime
-                    ? $"Process {id} has diagnostics off. Start it without DOTNET_EnableDiagnostics=0, and with the same TMPDIR as this command."
-                    : $"Process {id} is no .NET program, or is a single file that has diagnostics off."
-            );
-        }
-    }
 }

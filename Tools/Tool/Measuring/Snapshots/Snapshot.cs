@@ -4,7 +4,7 @@ using Microsoft.Diagnostics.NETCore.Client;
 
 namespace MemTrace.Tool.Measuring.Snapshots;
 
-/// <summary>A dump with a stable heap. One that the tool has taken is deleted on disposal, or before a signal ends the tool.</summary>
+/// <summary>A dump with a stable heap. One that the tool has taken is deleted on disposal at the latest, or before a signal ends the tool.</summary>
 internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
 {
     /// <summary>About one dump in ten of a busy program meets a garbage collection.</summary>
@@ -34,7 +34,12 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
             terminal.Error.WriteLine(
                 $"Pausing process {program.Id} for a snapshot. Its runtime prints a few '[createdump]' lines to its output."
             );
-            return new(TakeStable(program, Path.Combine(folder!.FullName, "heap.dmp"), terminal), removal);
+            var dump = TakeStable(program, Path.Combine(folder!.FullName, "heap.dmp"), terminal);
+
+            // Unix can read an open file after its deletion. Not even a crash of the tool then leaves the dump behind.
+            if (!OperatingSystem.IsWindows())
+                removal.Dispose();
+            return new(dump, removal);
         }
         catch
         {
@@ -59,7 +64,7 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
             return free >= program.ResidentBytes
                 ? Directory.CreateTempSubdirectory("memtrace-")
                 : throw new BadInputException(
-                    $"The disk of '{parent}' is too full: it has {Megabytes.Of(free)} MB free, and the dump needs at least {Megabytes.Of(program.ResidentBytes)} MB."
+                    $"The disk of '{parent}' is too full: it has {Megabytes.Of(free)} MB free, and the dump needs at least {Megabytes.Of(program.ResidentBytes)} MB. Set TMPDIR to another folder."
                 );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -92,7 +97,7 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
         try
         {
             // The runtime takes the path as a template.
-            new DiagnosticsClient(program.Id).WriteDump(
+            program.Client.WriteDump(
                 DumpType.WithHeap,
                 path.Replace("%", "%%", StringComparison.Ordinal),
                 WriteDumpFlags.None
@@ -101,7 +106,11 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
         catch (Exception failure) when (failure is DiagnosticsClientException or IOException)
         {
             throw new BadInputException(
-                Words.Printable($"Process {program.Id} could not write its dump to '{Path.GetTempPath()}'. {failure.Message}").TrimEnd()
+                Words
+                    .Printable(
+                        $"Process {program.Id} could not write its dump to '{Path.GetTempPath()}'. {failure.Message}"
+                    )
+                    .TrimEnd()
             );
         }
     }

@@ -20,7 +20,9 @@ internal sealed class FieldStates
 
     public FieldStates(MemoryMap map, FlowGraph graph)
     {
-        _holders = BySymbol(map.Caches.SelectMany(cache => cache.Holders).Where(holder => holder.Kind == HolderKind.Field));
+        _holders = BySymbol(
+            map.Caches.SelectMany(cache => cache.Holders).Where(holder => holder.Kind == HolderKind.Field)
+        );
         _collections = BySymbol(map.Collections);
         _watches = new(graph);
         _storage = [.. CacheStorage.FieldsIn(graph)];
@@ -33,8 +35,7 @@ internal sealed class FieldStates
         var worst = _holders[field].MinBy(holder => holder.State.Rank);
         var keepsCachedBytes = worst is not null && worst.State != MapState.Minor;
         var shown = keepsCachedBytes ? worst : _collections[field].FirstOrDefault();
-        var state =
-            shown?.State
+        var state = shown?.State
             ?? (
                 _storage.Contains(slot) ? MapState.Cache
                 : _watches.Of(slot) is { Doubt: null } ? MapState.Counted
@@ -42,8 +43,12 @@ internal sealed class FieldStates
             );
 
         // The links and buffers of an entry have the state of a cache too, but an evicted entry keeps them.
-        var isHolder = state == MapState.Cache ? _storage.Contains(slot) : keepsCachedBytes || state == MapState.Counted;
-        return new(state, isHolder, shown ?? worst, [.. CountersOf(slot, shown)]) { IsWatched = _watches.HasCallFor(slot) };
+        var isHolder =
+            state == MapState.Cache ? _storage.Contains(slot) : keepsCachedBytes || state == MapState.Counted;
+        return new(state, isHolder, shown ?? worst, [.. CountersOf(slot, shown)])
+        {
+            IsWatched = _watches.HasCallFor(slot),
+        };
     }
 
     private static ILookup<ISymbol?, MapHolder> BySymbol(IEnumerable<MapHolder> holders) =>
@@ -67,7 +72,4 @@ internal sealed record FieldState(MapState State, bool IsHolder, MapHolder? OnMa
 {
     /// <summary>Some code passes it to <c>Watch</c>, whatever the analysis thinks of that call.</summary>
     public bool IsWatched { get; init; }
-
-    /// <summary>Its bytes are counted, or belong to a cache.</summary>
-    public bool IsCovered => State == MapState.Cache || State == MapState.Counted || State == MapState.Tracked;
 }

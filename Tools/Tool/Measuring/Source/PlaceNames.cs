@@ -22,7 +22,8 @@ internal static partial class PlaceNames
             ? $"{TypeName(outer)}.{type.Name}"
             : type.Name;
 
-    private static string TypeName(string metadataName) => ArityOrFilePrefix().Replace(metadataName, "").Replace('+', '.');
+    private static string TypeName(string metadataName) =>
+        ArityOrFilePrefix().Replace(metadataName, "").Replace('+', '.');
 
     private static string Describe(Place place, string type)
     {

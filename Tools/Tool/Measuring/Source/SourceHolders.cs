@@ -7,7 +7,12 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Measuring.Source;
 
 /// <summary>Joins the places of a dump with the map, by their symbols.</summary>
-internal sealed class SourceHolders(MemoryMap map, PlaceSymbols symbols, FieldStates fields, IReadOnlyDictionary<Place, long> counters)
+internal sealed class SourceHolders(
+    MemoryMap map,
+    PlaceSymbols symbols,
+    FieldStates fields,
+    IReadOnlyDictionary<Place, long> counters
+)
 {
     private readonly Dictionary<Place, SourceHolder> _known = [];
 
@@ -33,7 +38,8 @@ internal sealed class SourceHolders(MemoryMap map, PlaceSymbols symbols, FieldSt
     private static ISymbol? MemberAround(ISymbol? code) =>
         code is { ContainingSymbol: not ITypeSymbol and { } outer } ? MemberAround(outer) : code?.OriginalDefinition;
 
-    private static SourceRange? DeclarationOf(ISymbol? symbol) => symbol?.Locations.Select(SourceRange.Of).FirstOrDefault();
+    private static SourceRange? DeclarationOf(ISymbol? symbol) =>
+        symbol?.Locations.Select(SourceRange.Of).FirstOrDefault();
 
     private SourceHolder Describe(Place place) =>
         place.Kind switch
