@@ -193,7 +193,7 @@ public sealed partial class DumpTests
     private static HeapReport Measure(Snapshot snapshot, LoadedProject project)
     {
         var map = MapBuilder.Build(new([project], [], IsComplete: true), "Shop", "/", out var found);
-        return Measurement.Of(snapshot.Dump, map, found, s_silent);
+        return Measurement.Of(snapshot, map, found, s_silent);
     }
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);

@@ -68,7 +68,7 @@ internal sealed class MeasureCommand : Command
         _terminal.ShowProgress("Following cached bytes");
         var name = Path.GetFileNameWithoutExtension(solution.File.Path);
         var map = MapBuilder.Build(compiled, name, sourceRoot ?? solution.File.Folder, out var found);
-        var report = Measurement.Of(snapshot.Dump, map, found, _terminal);
+        var report = Measurement.Of(snapshot, map, found, _terminal);
         _terminal.HideProgress();
 
         _terminal.Output.Write(Render(report, file is null ? format : Format.Text, _terminal.HasColors));

@@ -11,11 +11,13 @@ namespace MemTrace.Tool.Measuring;
 /// <summary>Reads a dump into a graph, lets the holders claim its objects, and joins the claims with the map.</summary>
 internal static class Measurement
 {
+    /// <summary>Disposes the snapshot once it is read, because its pages would stay in memory beside the claims.</summary>
     /// <exception cref="Projects.BadInputException">The dump is damaged, or is of another program.</exception>
-    public static HeapReport Of(Dump dump, MemoryMap map, HolderFindings found, Terminal terminal)
+    public static HeapReport Of(Snapshot snapshot, MemoryMap map, HolderFindings found, Terminal terminal)
     {
         var symbols = new PlaceSymbols(found.Projects);
-        var content = DumpContent.Read(dump, symbols.Assemblies, symbols.IsCounter, terminal);
+        var content = DumpContent.Read(snapshot.Dump, symbols.Assemblies, symbols.IsCounter, terminal);
+        snapshot.Dispose();
         terminal.ShowProgress("Finding the holders of the objects");
         return Of(content, map, found);
     }

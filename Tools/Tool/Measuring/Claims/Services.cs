@@ -42,9 +42,11 @@ internal sealed class Services(HeapGraph graph)
         TargetsOf(node)
             .Where(target => graph.TypeOf(target) is { IsLibraryCollection: true } or { IsOwnCollection: true });
 
-    private IEnumerable<int> TargetsOf(int node)
+    private IEnumerable<int> TargetsOf(int node) => AllTargetsOf(node).Take(ReferencesToSample);
+
+    private IEnumerable<int> AllTargetsOf(int node)
     {
-        var all = graph.ReferencesOf(node);
-        return all[..Math.Min(ReferencesToSample, all.Length)].ToArray().Select(reference => reference.Target);
+        foreach (var reference in graph.ReferencesOf(node))
+            yield return reference.Target;
     }
 }

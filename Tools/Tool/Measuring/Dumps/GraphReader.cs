@@ -16,8 +16,8 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
     /// <summary>The number of each object, by its page and its offset. A dictionary of all objects would be several times as large.</summary>
     private readonly Dictionary<ulong, int[]?> _numbersOfPages = [];
 
-    /// <summary>The objects that have a number, and whose references are not read yet.</summary>
-    private readonly Queue<(ulong Address, TypeLayout Layout)> _pending = [];
+    /// <summary>The address of each object after <see cref="HeapGraph.Roots"/>, until its references are read.</summary>
+    private readonly ChunkedList<ulong> _addresses = new();
 
     private readonly Dictionary<ulong, int> _staticSlots = [];
     private byte[] _buffer = new byte[ChunkBytes];
@@ -33,21 +33,23 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
             .Where(handle => handle.HandleKind == ClrHandleKind.Dependent)
             .GroupBy(handle => handle.Object.Address, handle => handle.Dependent.Address)
             .ToDictionary(same => same.Key);
-        for (var owner = HeapGraph.Roots + 1; _pending.TryDequeue(out var next); owner++)
+        for (var owner = HeapGraph.Roots + 1; owner < graph.Count; owner++)
         {
-            visit(next.Address, next.Layout);
+            var address = _addresses.Consume(owner - 1);
+            var layout = layouts.At(address)!;
+            visit(address, layout);
             if (owner % ObjectsPerProgress == 0)
                 showProgress(owner);
-            if (dependents.TryGetValue(next.Address, out var kept))
+            if (dependents.TryGetValue(address, out var kept))
             {
                 foreach (var dependent in kept)
                     Add(owner, dependent, HeapGraph.NoPlace);
             }
 
-            if (next.Layout is { Slots: not [], IsArray: true })
-                AddElements(owner, next.Address, next.Layout);
-            else if (next.Layout.Slots is not [])
-                AddFields(owner, next.Address, next.Layout);
+            if (layout is { Slots: not [], IsArray: true })
+                AddElements(owner, address, layout);
+            else if (layout.Slots is not [])
+                AddFields(owner, address, layout);
         }
     }
 
@@ -110,7 +112,7 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
             if (layouts.At(target) is not { Source.IsFree: false } layout)
                 return;
             number = graph.AddObject(layout.Type, layout.SizeAt(target, memory));
-            _pending.Enqueue((target, layout));
+            _addresses.Add(target);
         }
 
         graph.AddReference(owner, new(number, place));

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace MemTrace.Tool.Measuring.Graph;
 
 /// <summary>The live objects of a snapshot and their references. Objects and places are numbers, because there are millions.</summary>
@@ -11,34 +9,43 @@ internal sealed class HeapGraph
     /// <summary>The place of a reference that is no field of the solution, such as an array's element or a library's root.</summary>
     public const int NoPlace = 0;
 
-    private readonly List<HeapType> _types = [new("")];
-    private readonly List<long> _sizes = [0];
+    // Most objects share their type and size with many others, so each has only the number of that pair.
+    private readonly ChunkedList<int> _shapeOfObjects = new();
+    private readonly List<(HeapType Type, long Size)> _shapes = [];
+    private readonly Dictionary<(HeapType, long), int> _shapeNumbers = [];
 
     // The references of one object are adjacent. An object after the last one with a reference has no start yet.
-    private readonly List<Reference> _references = [];
-    private readonly List<int> _firstReferences = [];
+    private readonly ChunkedList<Reference> _references = new();
+    private readonly ChunkedList<int> _firstReferences = new();
 
     private readonly List<Place> _places = [Place.Libraries];
     private readonly Dictionary<Place, int> _placeNumbers = [];
 
+    public HeapGraph() => AddObject(new(""), size: 0);
+
     /// <summary>Includes <see cref="Roots"/>.</summary>
-    public int Count => _types.Count;
+    public int Count => _shapeOfObjects.Count;
 
     public IReadOnlyList<Place> Places => _places;
 
     public long LiveBytes { get; private set; }
 
-    public HeapType TypeOf(int node) => _types[node];
+    public HeapType TypeOf(int node) => _shapes[_shapeOfObjects[node]].Type;
 
-    public long SizeOf(int node) => _sizes[node];
+    public long SizeOf(int node) => _shapes[_shapeOfObjects[node]].Size;
 
-    public ReadOnlySpan<Reference> ReferencesOf(int node) =>
-        CollectionsMarshal.AsSpan(_references)[FirstReferenceOf(node)..FirstReferenceOf(node + 1)];
+    public ChunkedList<Reference>.Slice ReferencesOf(int node) =>
+        _references.Between(FirstReferenceOf(node), FirstReferenceOf(node + 1));
 
     public int AddObject(HeapType type, long size)
     {
-        _types.Add(type);
-        _sizes.Add(size);
+        if (!_shapeNumbers.TryGetValue((type, size), out var shape))
+        {
+            _shapeNumbers[(type, size)] = shape = _shapes.Count;
+            _shapes.Add((type, size));
+        }
+
+        _shapeOfObjects.Add(shape);
         LiveBytes += size;
         return Count - 1;
     }

@@ -10,6 +10,8 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     /// <summary>About one dump in ten of a busy program meets a garbage collection.</summary>
     private const int MaxAttempts = 5;
 
+    private bool _isDisposed;
+
     public Dump Dump => dump;
 
     /// <exception cref="BadInputException">The file cannot be measured.</exception>
@@ -50,6 +52,9 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
 
     public void Dispose()
     {
+        if (_isDisposed)
+            return;
+        _isDisposed = true;
         dump.Dispose();
         removal?.Dispose();
     }
