@@ -124,6 +124,27 @@ public sealed partial class SolutionFixTests
     }
 
     [Fact]
+    public async Task Watch_PutsAnAnnotatedFieldIntoTheTrace()
+    {
+        _solution.Add("App", "public class Cache { [MemTrace.LendsMemory] readonly Dictionary<int, byte[]> _entries = []; }");
+        AddRuntime("App");
+
+        var result = await FixAsync(watches: true);
+
+        Assert.Equal([$"Cache._entries: {CacheWatch}"], RegistrationsIn(result));
+        Assert.Empty(result.Notes);
+    }
+
+    [Fact]
+    public async Task CacheWithoutStorageInSight_IsNamed()
+    {
+        _solution.Add("App", "public interface IPages { [MemTrace.LendsMemory] byte[] Get(int key); }");
+        AddRuntime("App");
+
+        Assert.Contains("the entries of 'IPages'", Assert.Single((await FixAsync(watches: true)).Notes));
+    }
+
+    [Fact]
     public async Task Measured_WatchesOnlyCachesAndLargeFields_AndLeavesTheWarnings()
     {
         _solution.Add("App", CountingCache + Outbox + Sender + Index);
@@ -181,6 +202,8 @@ public sealed partial class SolutionFixTests
 
                 [MemTrace.LendsMemory(GrowingOnly = true)]
                 public Page Get(int key) => _entries[key];
+
+                public void Unpin(int key) => _entries[key].Release();
             }
 
             public sealed class Transaction(Cache cache)
@@ -205,6 +228,7 @@ public sealed partial class SolutionFixTests
 
         Assert.Equal(0, result.WarningsBefore);
         Assert.Equal(isWatched, NodesIn(result).Contains("Transaction._pages"));
+        Assert.Contains($"Cache._entries: {(isWatched ? CacheWatch : CountedWatch)}", RegistrationsIn(result));
         Apply(result);
         Assert.Empty((await FixAsync(measurements: reports)).Files);
     }

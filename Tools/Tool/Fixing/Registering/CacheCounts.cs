@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Collections;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
@@ -16,17 +17,30 @@ internal sealed class CacheCounts
     private readonly CollectionCounts _counts;
     private readonly FieldWatches _watches;
     private readonly TraceInputs _traceInputs;
+    private readonly Pins _pins;
 
-    private CacheCounts(FlowGraph graph)
+    public CacheCounts(FlowGraph graph)
     {
-        (_graph, _watches, _traceInputs) = (graph, new(graph), new(graph));
+        (_graph, _watches, _traceInputs, _pins) = (graph, new(graph), new(graph), new(graph));
         _storage = CacheStorage.FieldsIn(graph).FindAll(slot => !graph.Shapes.ProjectOf(slot.Field!)!.IsTest);
         _counts = new(graph, [.. _storage.SelectMany(FieldsBeside).Union(_storage)], new(graph, stores: []));
     }
 
-    public static List<CacheCount> In(FlowGraph graph) => new CacheCounts(graph).All();
+    /// <summary>The annotated caches whose entries are in no field of the solution, and that forward no other cache.</summary>
+    public IEnumerable<ISymbol> WithoutStorage()
+    {
+        var bodies = CacheStorage.DeclaredIn(_graph).Bodies;
+        return Sources
+            .In(_graph)
+            .Where(source => source.Lends && _graph.Shapes.ProjectOf(source.Member) is { IsTest: false })
+            .GroupBy(source => source.Cache, SymbolEqualityComparer.Default)
+            .Where(lenders => !bodies.Exists(body => lenders.Contains(body.Source) && HasEntries(body)))
+            .Select(lenders => lenders.Key!);
 
-    private List<CacheCount> All() =>
+        bool HasEntries(LenderBody body) => body.Forwarded is not [] || body.Fields.Any(_storage.Contains);
+    }
+
+    public List<CacheCount> All() =>
         [
             .. _storage
                 .GroupBy(slot => slot.Field!.ContainingType, SymbolEqualityComparer.Default)
@@ -35,10 +49,8 @@ internal sealed class CacheCounts
 
     private CacheCount Of(List<AccessSlot> storage)
     {
-        var counted = storage.Find(slot => _counts.Of(slot) is not null);
-        var counter = counted is null
-            ? SpareCounterBeside(storage[0])
-            : PlaceSymbols.AsWritten(_counts.Of(counted)!.Counter);
+        var counted = storage.Find(slot => CounterOf(slot) is not null);
+        var counter = counted is null ? SpareCounterBeside(storage[0]) : CounterOf(counted);
         var isInTrace =
             (counter is not null && (IsOfRuntime(counter) || _traceInputs.Has(counter)))
             || storage.SelectMany(_counts.AllOf).Any(count => IsOfRuntime(count.Counter));
@@ -55,14 +67,14 @@ internal sealed class CacheCounts
         );
     }
 
+    private ISymbol? CounterOf(AccessSlot field) =>
+        _counts.Of(field)?.Counter is { } counter && !_pins.IsUnpinning(counter) ? PlaceSymbols.AsWritten(counter) : null;
+
     /// <summary>The only counter of a class that measures none of its other fields. The analysis cannot tie every counter to its storage.</summary>
     private ISymbol? SpareCounterBeside(AccessSlot storage)
     {
         var cache = storage.Field!.ContainingType;
-        var inUse = FieldsBeside(storage)
-            .Select(slot => _counts.Of(slot)?.Counter)
-            .OfType<ISymbol>()
-            .Select(PlaceSymbols.AsWritten);
+        var inUse = FieldsBeside(storage).Select(CounterOf).OfType<ISymbol>();
         var counters = cache.GetMembers().Where(member => _graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);
         return
             counters.Select(PlaceSymbols.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only]

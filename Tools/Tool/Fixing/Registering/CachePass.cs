@@ -22,7 +22,11 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
     public async Task<Solution> RunAsync(Solution solution, HolderFindings holders)
     {
         HasRun = true;
-        var caches = CacheCounts.In(holders.NewGraph(default));
+        var counts = new CacheCounts(holders.NewGraph(default));
+        Notes.AddRange(
+            counts.WithoutStorage().Select(cache => $"The trace may lack a cache. No field is seen to have the entries of '{cache.Name}'. Watch its storage by hand.")
+        );
+        var caches = counts.All();
         var counters = caches
             .Where(cache => cache.ToGauge is not null)
             .DistinctBy(cache => cache.ToGauge)
