@@ -116,7 +116,7 @@ public sealed partial class SolutionFixTests
         Assert.All(results, result =>
         {
             Assert.Matches(
-                "^The trace lacks a cache. 'Cache._entries' cannot be watched, .* package MemTrace",
+                "^The trace lacks a cache. 'Cache._entries' cannot be watched, .* init --install",
                 Assert.Single(result.Notes)
             );
             Assert.Equal(0, result.ExitCode);
@@ -126,7 +126,10 @@ public sealed partial class SolutionFixTests
     [Fact]
     public async Task Watch_PutsAnAnnotatedFieldIntoTheTrace()
     {
-        _solution.Add("App", "public class Cache { [MemTrace.LendsMemory] readonly Dictionary<int, byte[]> _entries = []; }");
+        _solution.Add(
+            "App",
+            "public class Cache { [MemTrace.LendsMemory] readonly Dictionary<int, byte[]> _entries = []; }"
+        );
         AddRuntime("App");
 
         var result = await FixAsync(watches: true);

@@ -68,7 +68,9 @@ internal sealed class CacheCounts
     }
 
     private ISymbol? CounterOf(AccessSlot field) =>
-        _counts.Of(field)?.Counter is { } counter && !_pins.IsUnpinning(counter) ? PlaceSymbols.AsWritten(counter) : null;
+        _counts.Of(field)?.Counter is { } counter && !_pins.IsUnpinning(counter)
+            ? PlaceSymbols.AsWritten(counter)
+            : null;
 
     /// <summary>The only counter of a class that measures none of its other fields. The analysis cannot tie every counter to its storage.</summary>
     private ISymbol? SpareCounterBeside(AccessSlot storage)

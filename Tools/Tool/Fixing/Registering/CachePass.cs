@@ -24,7 +24,11 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
         HasRun = true;
         var counts = new CacheCounts(holders.NewGraph(default));
         Notes.AddRange(
-            counts.WithoutStorage().Select(cache => $"The trace may lack a cache. No field is seen to have the entries of '{cache.Name}'. Watch its storage by hand.")
+            counts
+                .WithoutStorage()
+                .Select(cache =>
+                    $"The trace may lack a cache. No field is seen to have the entries of '{cache.Name}'. Watch its storage by hand."
+                )
         );
         var caches = counts.All();
         var counters = caches

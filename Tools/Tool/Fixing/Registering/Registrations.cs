@@ -100,6 +100,6 @@ internal sealed class Registrations(SolutionEdits edits)
         ?? (
             await RuntimePackage.IsInAsync(project)
                 ? null
-                : $"its project lacks the runtime. Run this command again after: {RuntimePackage.CommandFor(project.FilePath!)}"
+                : $"its project lacks the runtime. Run this command again after: {RuntimePackage.InstallCommand}"
         );
 }
