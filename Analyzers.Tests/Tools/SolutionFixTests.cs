@@ -2,6 +2,7 @@ using System.Text;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool;
 using MemTrace.Tool.Fixing;
+using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis.Text;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
@@ -301,7 +302,8 @@ public sealed partial class SolutionFixTests : IDisposable
         string? notSelected = null,
         bool collections = false,
         bool watches = false,
-        bool includesBaseline = false
+        bool includesBaseline = false,
+        StoredReport[]? measurements = null
     )
     {
         var projects = _solution
@@ -315,6 +317,7 @@ public sealed partial class SolutionFixTests : IDisposable
         {
             Watches = watches,
             IncludesBaseline = includesBaseline,
+            Measurements = measurements ?? [],
         };
         var result = await fix.RunAsync(_solution.Folder, [.. projects]);
         _analyses = fix.Analyses;
