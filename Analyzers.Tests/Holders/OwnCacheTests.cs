@@ -224,29 +224,28 @@ public sealed class OwnCacheTests
     }
 
     [Theory]
-    [InlineData("Batch", "Minor")]
-    [InlineData("object", "Undecided")]
-    public void ListOfOpenCopies_IsTheWorkOfACacheThatTracksThem(string result, string state) =>
+    [InlineData("var local = new Memo(); local.Put(1, cache.Bytes(1)); output.Write(local.Get(1));")]
+    [InlineData("memo.Load(1, id => cache.Bytes(id).ToArray());")]
+    [InlineData("memo.Put(2, Read(1).ToArray());")]
+    public void LocalCache_Loader_OrCopyOfAnOwnEntry_MakesNoSecondCache(string merge) =>
         Assert.Equal(
-            state,
+            HolderState.Cache,
             WorstStateIn(
-                    $$"""
-                    public class Batch(byte[][] entries) { public byte[][] Entries = entries; }
-                    public class Ledger
-                    {
-                        readonly List<object> _open = [];
-                        public {{result}} Open(byte[] entry) { _open.Add(entry); return new Batch([]); }
-                    }
-                    public class Log
-                    {
-                        readonly List<byte[]> _entries = [];
-                        readonly Ledger _ledger = new();
-                        [LendsMemory] public byte[] Get(int index) => _entries[index];
-                        [TracksMemory] public Batch Copy(int index) => (Batch)_ledger.Open(_entries[index]);
-                    }
-                    """
-                )
-                .ToString()
+                $$"""
+                public class Memo
+                {
+                    readonly Dictionary<int, byte[]> _items = [];
+                    [LendsMemory] public byte[] Get(int id) => _items[id];
+                    public void Put(int id, byte[] data) => _items[id] = data;
+                    public void Load(int id, Func<int, byte[]> load) => _items[id] = load(id);
+                }
+                public class Merger(ICache cache, Memo memo)
+                {
+                    [LendsMemory] public byte[] Read(int id) => memo.Get(id);
+                    public void Merge(Stream output) { {{merge}} }
+                }
+                """
+            )
         );
 
     private static string Log(string members) =>

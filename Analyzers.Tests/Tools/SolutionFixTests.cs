@@ -207,6 +207,8 @@ public sealed partial class SolutionFixTests : IDisposable
     public async Task SkippedSubtraction_OfBytesThatThePathsDoNotFollow_IsRefused()
     {
         const string Sender = """
+            using System.IO;
+            using MemTrace;
             public interface IBlobs { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
             public sealed class Sender(IBlobs blobs, MemoryTrace trace, Stream peer)
             {
@@ -219,6 +221,7 @@ public sealed partial class SolutionFixTests : IDisposable
             }
             """;
         _solution.Add("App", Sender);
+        AddRuntime("App");
 
         var result = await FixAsync();
 

@@ -62,7 +62,7 @@ public sealed class SolutionHolderTests : IDisposable
         Assert.Equal("MT2001", Assert.Single(result.Findings).Rule.Id);
 
         Baseline.Write(result);
-        Assert.DoesNotContain((await CheckAsync(Projects())).Findings, finding => finding.IsWarningOrError);
+        Assert.Empty((await CheckAsync(Projects())).Shown(listsUndecided: true));
 
         LoadedProject[] Projects() =>
             Load("Core", Sender) is var core && hasProjectAbove ? [core, Load("App", "", core)] : [core];

@@ -10,10 +10,10 @@ namespace NewValueKeepsOldSize.Faulty
         [CountsMemory]
         long _bytes;
 
-        public void Add(Page page)
+        public void Add(Page item)
         {
-            _index.Add(page.Id, _order.AddFirst(page));
-            _bytes += page.Data.Length;
+            _index.Add(item.Id, _order.AddFirst(item));
+            _bytes += item.Data.Length;
         }
 
         public void Replace(Page page)
@@ -48,10 +48,10 @@ namespace MemberThatUsesOnlyTheIndex.Faulty
         [CountsMemory]
         long _bytes;
 
-        public void Add(Page page)
+        public void Add(Page item)
         {
-            _index.Add(page.Id, _order.AddFirst(page));
-            _bytes += page.Data.Length;
+            _index.Add(item.Id, _order.AddFirst(item));
+            _bytes += item.Data.Length;
         }
 
         public void Replace(Page page)
@@ -84,10 +84,10 @@ namespace DifferenceIsAdded.Correct
         [CountsMemory]
         long _bytes;
 
-        public void Add(Page page)
+        public void Add(Page item)
         {
-            _index.Add(page.Id, _order.AddFirst(page));
-            _bytes += page.Data.Length;
+            _index.Add(item.Id, _order.AddFirst(item));
+            _bytes += item.Data.Length;
         }
 
         public void Replace(Page page)
@@ -121,10 +121,10 @@ namespace NewValueHasTheSameBytes.Correct
         [CountsMemory]
         long _bytes;
 
-        public void Add(Page page)
+        public void Add(Page item)
         {
-            _index.Add(page.Id, _order.AddFirst(page));
-            _bytes += page.Data.Length;
+            _index.Add(item.Id, _order.AddFirst(item));
+            _bytes += item.Data.Length;
         }
 
         public void Replace(Page page)
@@ -159,10 +159,10 @@ namespace DroppedNodeIsUsedAgain.Correct
         [CountsMemory]
         long _bytes;
 
-        public void Add(Page page)
+        public void Add(Page item)
         {
-            _index.Add(page.Id, _order.AddFirst(page));
-            _bytes += page.Data.Length;
+            _index.Add(item.Id, _order.AddFirst(item));
+            _bytes += item.Data.Length;
         }
 
         public void Replace(Page page)

@@ -584,18 +584,20 @@ namespace ElementWithoutBytesWasSubtractedEarlier.Correct
             _bytes += rows.Length;
         }
 
-        public void SpillOldest()
+        public void Spill()
         {
-            var run = _runs.Peek();
-            if (run.Rows is null)
-                return;
-            run.Rows = null;
-            _bytes -= run.Size;
+            foreach (var run in _runs)
+            {
+                if (run.Rows is null)
+                    continue;
+                run.Rows = null;
+                _bytes -= run.Size; // MT5001
+            }
         }
 
         public void Drop()
         {
-            var run = _runs.Dequeue(); // MT5001
+            var run = _runs.Dequeue();
             if (run.Rows is not null)
                 _bytes -= run.Size;
         }

@@ -164,7 +164,7 @@ internal sealed class EvictionGuards(
         var isTested =
             shape.Kind is ShapeKind.Empty or ShapeKind.Container or ShapeKind.Library
             || code.Code.Definitions.Tests.Exists(test => code.Code.InputsOf(test).Contains(use));
-        return isTested && !IsFixed(member, shape);
+        return isTested && !IsFixed(member, shape) && !(shape.IsBuffer && member.IsReadOnly);
     }
 
     /// <summary>In <c>_bytes > _capacity</c>, the capacity says how much is evicted, and not which entry.</summary>
@@ -175,7 +175,7 @@ internal sealed class EvictionGuards(
             || IsLimit(use.Parent, code)
         );
 
-    /// <summary>An object of the project is judged by the members that are used on it. A trace only counts.</summary>
+    /// <summary>An object of the project is judged by the members that are used on it, and a trace only counts. A set of numbers has state.</summary>
     private static bool IsFixed(AccessSlot slot, ValueShape shape)
     {
         var isNeverAssigned =
@@ -187,7 +187,6 @@ internal sealed class EvictionGuards(
         var hasNoState =
             PlainTypes.IsScalar(shape.Type)
             || shape.Kind is ShapeKind.Object or ShapeKind.Text or ShapeKind.Any
-            || (shape.IsBuffer && !shape.IsOutput)
             || Contracts.TraceMembers.IsTrace(shape.Type);
         return isNeverAssigned && hasNoState;
     }

@@ -31,7 +31,7 @@ internal sealed class Tiers(FlowGraph graph, Caches caches)
             var isPutBack =
                 isOwn && (isPut || history[0].StartsAtStorage) && !history.Exists(chain => chain.Payload.IsCopy);
             var isFetched = !isOwn && !isPut;
-            return !isPutBack && (isFetched || Forwards(cache) || IsUncountedSecondCache(cache, origin));
+            return !isPutBack && (isFetched || Forwards(cache) || IsUncountedSecondCache(cache, origin, store));
         }
 
         // The write does not go through a cache. The field may be that of a loader, or of another object of the same class.
@@ -42,10 +42,26 @@ internal sealed class Tiers(FlowGraph graph, Caches caches)
     }
 
     /// <summary><c>favorites.Put(id, covers.Get(id))</c>: the bytes of another cache are not cached again if nothing counts them there.</summary>
-    private bool IsUncountedSecondCache(INamedTypeSymbol cache, ITypeSymbol origin) =>
-        !caches.IsPartOf(cache, origin)
-        && !graph.Shapes.Of(cache).MayBe(origin)
-        && !_counts.GetOrCompute(cache, _ => Counts(cache));
+    /// <remarks>A cache that calls a loader makes its own entries from what it gets, as a cache of thumbnails does.</remarks>
+    private bool IsUncountedSecondCache(INamedTypeSymbol cache, ITypeSymbol origin, Chain store)
+    {
+        var mayComeFromItself = Graphs
+            .Closure([origin], Below)
+            .Exists(lender => caches.IsPartOf(cache, lender) || graph.Shapes.Of(cache).MayBe(lender));
+        var comesFromLoader = store.Links.Any(link => link is { Role: LinkRole.Call, Step.Fact.IsDeferred: true });
+        return !mayComeFromItself
+            && !comesFromLoader
+            && !IsCreatedByCaller(cache, store)
+            && !_counts.GetOrCompute(cache, _ => Counts(cache));
+    }
+
+    /// <summary><c>var memo = new Memo(); memo.Put(id, page);</c>: that cache may end with the call.</summary>
+    private bool IsCreatedByCaller(ITypeSymbol cache, Chain store) =>
+        store.Links.Any(link =>
+            link is { Role: LinkRole.Call, Call.Arguments: [{ } receiver, ..] }
+            && caches.IsPartOf(cache, receiver.Shape.Type)
+            && receiver.Origins().Exists(origin => origin.Allocation == Allocation.New)
+        );
 
     /// <summary>Whether a class has a counter, a trace or a budget, itself or in an object that it refers to.</summary>
     private bool Counts(INamedTypeSymbol cache) =>

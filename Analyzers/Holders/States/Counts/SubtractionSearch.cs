@@ -56,7 +56,9 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
     {
         var isStillCounted = Reached(StartsAfterAddition(), PointsOf(subtractions)).Intersect(Flow.At(wait)).Any();
         var handlers = Flow.At(wait).Select(point => point.Handler).OfType<Point>();
-        var unwinding = Graphs.Closure(handlers.Except(avoided), point => Successors(point).Except(point.Catches).Except(avoided));
+        var unwinding = Graphs.Closure(handlers.Except(avoided), point =>
+            Successors(point).Except(point.Catches).Except(avoided)
+        );
         return isStillCounted && Leaves(unwinding.SelectMany(point => point.Catches), avoided);
     }
 

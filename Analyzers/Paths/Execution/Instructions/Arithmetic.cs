@@ -33,7 +33,9 @@ internal static class Arithmetic
     /// </summary>
     public static Value Subtract(PathRun path, Value left, Value right) =>
         left == right && MayChangeUnseen(path, left)
-            ? Symbol.Unknown(path.DoubtHere(Remedy.KeepAmount.For("it is not known how much this property has changed")))
+            ? Symbol.Unknown(
+                path.DoubtHere(Remedy.KeepAmount.For("it is not known how much this property has changed"))
+            )
             : Bounded(path, left.Minus(right));
 
     /// <summary>The check of a counter presumes that calls leave the properties of library objects as they are.</summary>
