@@ -121,38 +121,50 @@ internal static class Accounts
         ReadsOf(fault, account).Exists(read => span.Contains(read.Span));
 
     /// <summary>The code that looks at the account, and the uses of the members that do.</summary>
-    public static List<ExpressionSyntax> ReadsOf(Fault fault, Account account)
+    public static List<SyntaxNode> ReadsOf(Fault fault, Account account) =>
+        WithCallers(fault, UsesIn(fault.Type, account).Where(use => !AccountUpdate.IsTarget(fault, use)));
+
+    /// <summary>The code, and each use in the type of a member that leads to it.</summary>
+    private static List<SyntaxNode> WithCallers(Fault fault, IEnumerable<SyntaxNode> code)
     {
-        var reads = UsesIn(fault.Type, account).Where(use => !AccountUpdate.IsTarget(fault, use)).ToList();
-        var readers = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
-        for (var i = 0; i < reads.Count; i++)
+        var found = code.ToList();
+        var members = new HashSet<ISymbol?>(SymbolEqualityComparer.Default);
+        for (var i = 0; i < found.Count; i++)
         {
             if (
-                fault.Source.Model.GetDeclaredSymbol(Bodies.Member(reads[i]), fault.CancellationToken) is { } reader
-                && readers.Add(reader)
+                fault.Source.Model.GetDeclaredSymbol(Bodies.Member(found[i]), fault.CancellationToken) is { } member
+                && members.Add(member)
             )
-                reads.AddRange(Expressions.UsesOf(fault, reader));
+                found.AddRange(Expressions.UsesOf(fault, member));
         }
 
-        return reads;
+        return found;
     }
 
     /// <summary>
     /// A cache evicts while its counter is above a limit, and resets the counter when it is cleared. Bytes that are not in that
-    /// cache would break both.
+    /// cache would break both. For a declared cache, the code that does so may be in any class.
     /// </summary>
     private static bool ControlsOtherCollection(Fault fault, Account account, ISymbol? store)
     {
-        var measured = new Pairing(fault, account).Stores.ToList();
-        return account is CounterAccount
-            && !measured.Contains(store, SymbolEqualityComparer.Default)
-            && fault.Changes.Any(change =>
-                change.Removes
-                && !SymbolEqualityComparer.Default.Equals(change.Store, store)
-                && (change.Form == ChangeForm.Clear || measured.Contains(change.Store, SymbolEqualityComparer.Default))
-                && IsReadIn(fault, account, Bodies.Member(change.Node).Span)
-            );
+        var measured = new HashSet<ISymbol?>(new Pairing(fault, account).Stores, SymbolEqualityComparer.Default);
+        if (account is not CounterAccount || measured.Contains(store))
+            return false;
+        if (IsInCache(fault) && fault.UpdatesOf(account).Any())
+            return true;
+
+        var evictions =
+            from change in fault.Changes
+            where change.Removes && !SymbolEqualityComparer.Default.Equals(change.Store, store)
+            where change.Form == ChangeForm.Clear || measured.Contains(change.Store)
+            select change.Node;
+        return WithCallers(fault, evictions).Exists(code => IsReadIn(fault, account, Bodies.Member(code).Span));
     }
+
+    private static bool IsInCache(Fault fault) =>
+        fault.Source.Model.GetDeclaredSymbol(fault.Type, fault.CancellationToken) is INamedTypeSymbol type
+        && type.GetMembers()
+            .Any(member => fault.Source.Contracts.For(member) is { Lends: true } or { Tracks: not null });
 
     /// <summary>Asynchronous calls may overlap, unless the class changes fields that would not survive that either.</summary>
     private static bool ExpectsThreads(Fault fault) =>
