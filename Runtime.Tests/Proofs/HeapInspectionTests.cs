@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Microsoft.Diagnostics.Runtime;
 
@@ -21,7 +22,8 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
         using var end = new EndOf(subject);
         var told = await subject.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);
         using var trace = JsonDocument.Parse(told!);
-        var found = ReadHeap(subject.Id);
+        // This thread ends at once. A pool thread ends much later, and a crash at its end would seem to come from another test.
+        var found = await Task.Factory.StartNew(() => ReadHeap(subject.Id), TestContext.Current.CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         subject.StandardInput.Close();
         await subject.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(0, subject.ExitCode);
@@ -61,6 +63,9 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
 
     private static Dictionary<string, HeapSum> ReadHeap(int process)
     {
+        // ClrMD unloads this library, but each thread that has used it calls into it when the thread ends. So it must stay loaded.
+        if (OperatingSystem.IsLinux()) NativeLibrary.Load(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "libmscordaccore.so"));
+
         // A snapshot that the process makes of itself: whoever starts a process also waits for its signals, which a debugger would miss.
         using var target = DataTarget.CreateSnapshotAndAttach(process);
         using var runtime = target.ClrVersions.Single().CreateRuntime();

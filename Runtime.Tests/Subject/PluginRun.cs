@@ -5,10 +5,6 @@ using System.Runtime.Loader;
 namespace MemTrace.Tests.Subject;
 
 /// <summary>Unloads a <see cref="Plugin"/> that has a registration.</summary>
-/// <remarks>
-/// It has a process of its own. On .NET 10.0.12, a test process that has unloaded these plugins can crash in a later test, by a
-/// jump into unmapped code. Whether .NET or a registration causes that is not known.
-/// </remarks>
 internal static class PluginRun
 {
     public static void Print(string method)

@@ -148,6 +148,31 @@ public sealed partial class DumpTests
         }
     }
 
+    /// <summary>The process crashes if the native reader is gone when the thread ends.</summary>
+    [Fact]
+    public async Task ThreadThatHasReadADump_CanEnd()
+    {
+        LongTests.SkipUnlessEnabled();
+        using var program = new TestProgram(TestProgram.Idle);
+        var running = await RunningProgram.WithIdAsync((await program.StartAsync()).Process.Id);
+
+        var liveBytes = await Task.Factory.StartNew(
+            () =>
+            {
+                using var snapshot = Snapshot.Take(running, s_silent);
+                return Measure(snapshot, program.Project).LiveBytes;
+            },
+            TestContext.Current.CancellationToken,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
+
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        Assert.True(liveBytes > 0);
+        Assert.Contains("libmscordaccore", File.ReadAllText("/proc/self/maps"));
+    }
+
     [Fact]
     public async Task TakenDump_IsDeletedAtOnce_AndIsRefusedForAnotherSolution()
     {
