@@ -270,11 +270,8 @@ public sealed partial class SolutionFixTests
         Assert.Equal(1, result.ExitCode);
     }
 
-    [Theory]
-    [InlineData("readonly Stream _log", "_log.Dispose();", true)]
-    [InlineData("Stream _log", "_log.Dispose();", false)]
-    [InlineData("readonly Stream _log", "if (Ended is not null) return; _log.Dispose();", false)]
-    public async Task EventInDispose_MayLeadToAPool_UnlessTheObjectEndsThere(string field, string rest, bool isWatched)
+    [Fact]
+    public async Task EventInDispose_MayLeadToAPool_SoTheFieldGetsNoWatch()
     {
         _solution.Add(
             "App",
@@ -284,13 +281,13 @@ public sealed partial class SolutionFixTests
             public sealed class Jobs : IDisposable
             {
                 readonly List<string> _items = [];
-                {{field}} = new MemoryStream();
+                readonly Stream _log = new MemoryStream();
                 public event Action<Jobs>? Ended;
 
                 public void Dispose()
                 {
                     Ended?.Invoke(this);
-                    {{rest}}
+                    _log.Dispose();
                 }
             }
 
@@ -300,8 +297,8 @@ public sealed partial class SolutionFixTests
 
         var result = await FixAsync(measurements: [Measurement((50, "Jobs._items"))]);
 
-        Assert.Equal(isWatched, NodesIn(result).Contains("Jobs._items"));
-        Assert.Equal(!isWatched, ReportOf(result).Contains("may live on after 'Dispose'"));
+        Assert.DoesNotContain("Jobs._items", NodesIn(result));
+        Assert.Contains("may live on after 'Dispose'", ReportOf(result));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
 
     /// <summary>Why the object may be used again after <c>Dispose</c>, so that no count may end there. Null if nothing shows that.</summary>
     public string? Obstacle =>
-        Steps.Find(step => CountsDown(step) || (GivesObjectAway(step) && !AnnouncesEnd(step))) is { Syntax: var code }
+        Steps.Find(step => CountsDown(step) || GivesObjectAway(step)) is { Syntax: var code }
             ? $"a '{type.Name}' may live on after 'Dispose', as '{OneLine.Of(code.FirstAncestorOrSelf<ArgumentListSyntax>()?.Parent ?? code)}' suggests. Count its bytes by hand."
             : null;
 
@@ -96,32 +96,6 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
             IAssignmentOperation => true,
             _ => false,
         };
-
-    /// <summary><c>Disposing?.Invoke(this); _log.Dispose();</c> No pool can reuse an object whose read-only part is disposed next.</summary>
-    private static bool AnnouncesEnd(IOperation self)
-    {
-        var statement = self;
-        while (statement.Parent is not (null or IBlockOperation))
-            statement = statement.Parent;
-        return statement.Descendants().Any(part => part is IEventReferenceOperation)
-            && statement.Parent is IBlockOperation block
-            && block
-                .Operations.SkipWhile(other => other != statement)
-                .TakeWhile(next => next is IExpressionStatementOperation)
-                .Any(DisposesReadOnlyField);
-    }
-
-    private static bool DisposesReadOnlyField(IOperation statement) =>
-        statement
-            is IExpressionStatementOperation
-            {
-                Operation: IInvocationOperation
-                {
-                    Instance: IFieldReferenceOperation { Field.IsReadOnly: true } field
-                } call
-            }
-        && IsOwnField(field)
-        && call.TargetMethod.IsDisposal();
 
     private bool IsWrittenOnlyHere(ISymbol flag)
     {
