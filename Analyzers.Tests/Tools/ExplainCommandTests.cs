@@ -22,7 +22,7 @@ public sealed class ExplainCommandTests : IDisposable
         }
         """;
 
-    private readonly string _path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+    private readonly string _path = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}.cs");
 
     public void Dispose() => File.Delete(_path);
 
