@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Tests.Rules;
 using MemTrace.Tool.Fixing;
 using MemTrace.Tool.Measuring.Reports;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
@@ -270,35 +271,74 @@ public sealed partial class SolutionFixTests
         Assert.Equal(1, result.ExitCode);
     }
 
-    [Fact]
-    public async Task EventInDispose_MayLeadToAPool_SoTheFieldGetsNoWatch()
+    [Theory]
+    [InlineData("Ended?.Invoke(this);", true)]
+    [InlineData("s_pool.Push(this);", true)]
+    [InlineData("if (--Users == 0) _items.Clear();", true)]
+    [InlineData("Users = 0;", false)]
+    public async Task MeasuredWatch_EndsInDispose_UnlessTheObjectMayLiveOn(string disposal, bool livesOn)
     {
-        _solution.Add(
-            "App",
-            $$"""
-            using System.IO;
-
+        var jobs = $$"""
             public sealed class Jobs : IDisposable
             {
-                readonly List<string> _items = [];
-                readonly Stream _log = new MemoryStream();
+                static readonly Stack<Jobs> s_pool = new();
+                readonly List<byte[]> _items = [];
+                public int Users = 2;
                 public event Action<Jobs>? Ended;
+
+                public Jobs(MemTrace.MemoryTrace trace) { }
+
+                public void Add() => _items.Add(new byte[1_000_000]);
 
                 public void Dispose()
                 {
-                    Ended?.Invoke(this);
-                    _log.Dispose();
+                    {{disposal}}
                 }
             }
 
-            """ + Cache
-        );
+            """;
+        _solution.Add("App", jobs + Cache);
         AddRuntime("App");
 
         var result = await FixAsync(measurements: [Measurement((50, "Jobs._items"))]);
 
-        Assert.DoesNotContain("Jobs._items", NodesIn(result));
-        Assert.Contains("may live on after 'Dispose'", ReportOf(result));
+        Assert.Equal(0, result.ExitCode);
+        Assert.Equal(livesOn, ReportOf(result).Contains("'Jobs._items' ends only when its object is collected"));
+        var program = await FixWorkspace.CreateAsync([$"{Assert.Single(result.Files).After}"]);
+        var (type, trace) = ((await program.LoadAsync()).GetType("Jobs")!, new MemoryTrace("test"));
+        using var owner = (IDisposable)Activator.CreateInstance(type, trace)!;
+        Assert.Equal(1, MegabytesAfterAdding());
+        owner.Dispose();
+        Assert.Equal(livesOn ? 2 : 0, MegabytesAfterAdding());
+
+        long MegabytesAfterAdding()
+        {
+            type.GetMethod("Add")!.Invoke(owner, null);
+            trace.Measure();
+            return trace.TotalBytes / 1_000_000;
+        }
+    }
+
+    [Fact]
+    public async Task CacheThatMayLiveOnAfterDispose_GetsNoGauge_AndAWatchOnlyWithAMeasurement()
+    {
+        _solution.Add(
+            "App",
+            CountingCache
+                .Replace("class Cache", "class Cache : IDisposable")
+                .Replace("public long Bytes", "int _users; public void Dispose() => _users--; public long Bytes")
+        );
+        AddRuntime("App");
+
+        var (watched, measured) = (
+            await FixAsync(watches: true),
+            await FixAsync(measurements: [Measurement((50, "Cache._entries"))])
+        );
+
+        Assert.Empty(watched.Files);
+        Assert.Contains("may live on after 'Dispose'", Assert.Single(watched.Notes));
+        Assert.Equal([$"Cache._entries: {CacheWatch}"], RegistrationsIn(measured));
+        Assert.StartsWith("The watch of 'Cache._entries' ends only", Assert.Single(measured.Notes));
     }
 
     [Fact]

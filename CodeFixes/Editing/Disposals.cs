@@ -14,11 +14,14 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
 {
     private List<IOperation> Steps => field ??= StepsOf(DisposeMethod.Of(type));
 
-    /// <summary>Why the object may be used again after <c>Dispose</c>, so that no count may end there. Null if nothing shows that.</summary>
-    public string? Obstacle =>
+    /// <summary>Why the object may be used again after <c>Dispose</c>, as a clause. Null if nothing shows that.</summary>
+    public string? SignOfReuse =>
         Steps.Find(step => CountsDown(step) || GivesObjectAway(step)) is { Syntax: var code }
-            ? $"a '{type.Name}' may live on after 'Dispose', as '{OneLine.Of(code.FirstAncestorOrSelf<ArgumentListSyntax>()?.Parent ?? code)}' suggests. Count its bytes by hand."
+            ? $"a '{type.Name}' may live on after 'Dispose', as '{OneLine.Of(code.FirstAncestorOrSelf<ArgumentListSyntax>()?.Parent ?? code)}' suggests"
             : null;
+
+    /// <summary>Why no count may end in <c>Dispose</c>, or null.</summary>
+    public string? Obstacle => SignOfReuse is { } sign ? $"{sign}. Count its bytes by hand." : null;
 
     /// <summary>Whether a disposal waits for other work, such as a consumer.</summary>
     public bool IsWaiting =>

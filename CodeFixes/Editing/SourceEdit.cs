@@ -43,6 +43,9 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Why the edit is wrong, though the check might pass it. It completes "This fix changes nothing, because".</summary>
     public string? Flaw { get; set; }
 
+    /// <summary>Why <c>Dispose</c> does not end the watch that the edit writes, or null.</summary>
+    public string? WhyWatchOutlivesDispose { get; set; }
+
     /// <summary>The class that the edit makes disposable, or null.</summary>
     public INamedTypeSymbol? NewDisposable { get; set; }
 

@@ -25,7 +25,7 @@ internal static class HolderWatch
     }
 
     /// <summary>The edit, also for a project that lacks the runtime. Null if the finding names no field that can be edited.</summary>
-    public static SourceEdit? EditFor(Fault fault)
+    public static SourceEdit? EditFor(Fault fault, bool mayOutliveDispose = false)
     {
         if (DeclarationOf(fault) is not { } declaration || fault.Source.Beside(declaration.SyntaxTree) is not { } file)
             return null;
@@ -39,7 +39,7 @@ internal static class HolderWatch
                 ? "some of its bytes are counted already, and would be counted twice. Correct that count by hand."
             : UnannotatedCounter.Obstacle(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
         return obstacle is null
-            ? WatchEdit.Of(fault.Source, declaration)
+            ? WatchEdit.Of(fault.Source, declaration, kind: null, mayOutliveDispose)
             : WatchEdit.Refuse(new(fault.Source), obstacle);
     }
 

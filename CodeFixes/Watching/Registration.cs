@@ -14,6 +14,12 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>The field that keeps the registration for <c>Dispose</c>. Null if nothing ends it.</summary>
     private string? _field;
 
+    /// <summary>
+    /// Whether an object that may be used again after <c>Dispose</c> stays registered until it is collected. Otherwise it is refused.
+    /// That suits only a watch, which reads what the object really has and by default counts toward no limit.
+    /// </summary>
+    public bool MayOutliveDispose { get; init; }
+
     /// <summary>The written constructors that do not call another one. A primary constructor is its type's declaration.</summary>
     public List<SyntaxNode> Constructors { get; } =
     [
@@ -43,7 +49,10 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>Adds the call to each constructor. If there is none, the given part of the class gets one, or a static field.</summary>
     public SourceEdit AddToConstructors(SourceEdit edit, TypeDeclarationSyntax type)
     {
-        EndInDispose(edit, type, isReadOnly: true);
+        if (MayOutliveDispose && RegistrationEnd.IsDue(member))
+            edit.WhyWatchOutlivesDispose = new Disposals(edit.Source, member.ContainingType).SignOfReuse;
+        if (edit.WhyWatchOutlivesDispose is null)
+            EndInDispose(edit, type, isReadOnly: true);
         foreach (var constructor in Constructors.Cast<ConstructorDeclarationSyntax>())
             AddTo(constructor, edit.At(constructor));
         if (Constructors is [] && member.IsStatic)

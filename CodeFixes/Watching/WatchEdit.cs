@@ -17,7 +17,8 @@ internal static class WatchEdit
     /// <param name="source">Any file that sees the field.</param>
     /// <param name="declaration">The declaration of the field, in a file that can be edited.</param>
     /// <param name="kind">A member of <c>WatchKind</c>. Null for a holder.</param>
-    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, string? kind = null)
+    /// <param name="mayOutliveDispose">See <see cref="Registration.MayOutliveDispose"/>.</param>
+    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, string? kind, bool mayOutliveDispose)
     {
         var edit = new SourceEdit(source);
         var own = edit.At(declaration);
@@ -40,7 +41,10 @@ internal static class WatchEdit
 
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
             owner + TraceNode.NameOf(field) + KindArgument(field, file, kind)
-        );
+        )
+        {
+            MayOutliveDispose = mayOutliveDispose,
+        };
         return registration.ObstacleIn(edit) is { } obstacle
             ? WithoutOwner(field, values, obstacle, edit, kind)
             : AddToConstructors(registration, edit, declaration);

@@ -63,6 +63,9 @@ internal sealed record WatchedField(string Id, string Path)
 {
     public WatchKind Kind { get; init; } = WatchKind.Holder;
 
+    /// <summary>With its namespace and class.</summary>
+    public string Name => Id.Split(':')[^1];
+
     public static WatchedField Of(ISymbol field) =>
         new(field.GetDocumentationCommentId() ?? field.Name, field.Locations[0].SourceTree!.FilePath);
 }

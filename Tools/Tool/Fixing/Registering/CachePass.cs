@@ -5,12 +5,10 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Fixing.Registering;
 
 /// <summary>Puts each annotated cache into the trace: with a gauge for its counter and a <c>CountedCache</c> watch, or else with a <c>Cache</c> watch.</summary>
-/// <param name="edits">Completes the edits.</param>
+/// <param name="registrations">Writes the calls.</param>
 /// <param name="tried">The fields that were tried as holders. Their warnings say why they have no watch.</param>
-internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<WatchedField, string> tried)
+internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary<WatchedField, string> tried)
 {
-    private readonly Registrations _registrations = new(edits);
-
     public bool HasRun { get; private set; }
 
     /// <summary>The storage that it has watched.</summary>
@@ -36,7 +34,7 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
             .DistinctBy(cache => cache.ToGauge)
             .ToDictionary(cache => cache.ToGauge!, cache => cache.Storage.Name);
         Dictionary<WatchedField, string> refused = [];
-        solution = await _registrations.GaugeAsync(solution, counters, (counter, reason) => refused[counter] = reason);
+        solution = await registrations.GaugeAsync(solution, counters, (counter, reason) => refused[counter] = reason);
 
         List<WatchedField> storage = [];
         foreach (var cache in caches)
@@ -51,14 +49,14 @@ internal sealed class CachePass(SolutionEdits edits, IReadOnlyDictionary<Watched
         }
 
         Watched.UnionWith(storage.Select(AsHolder));
-        return await _registrations.WatchAsync(solution, storage, (field, reason) =>
+        return await registrations.WatchAsync(solution, storage, (field, reason) =>
         {
             Watched.Remove(AsHolder(field));
             var effect =
                 field.Kind == WatchKind.Cache
                     ? "The trace lacks a cache."
                     : "The holders are also charged for bytes that are still cached.";
-            Notes.Add($"{effect} '{field.Id.Split(':')[^1]}' cannot be watched, because {reason}");
+            Notes.Add($"{effect} '{field.Name}' cannot be watched, because {reason}");
         });
 
         static WatchedField AsHolder(WatchedField field) => field with { Kind = WatchKind.Holder };

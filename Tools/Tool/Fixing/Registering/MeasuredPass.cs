@@ -11,7 +11,7 @@ namespace MemTrace.Tool.Fixing.Registering;
 
 /// <summary>Puts the caches into the trace, and watches each field that nothing counts and that is large in some measurement.</summary>
 /// <remarks>A trace charges an object once, so one watch is enough for a joint row. The holder with the most open bytes is tried first.</remarks>
-internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadOnlyList<StoredReport> reports)
+internal sealed class MeasuredPass(Registrations registrations, CachePass caches, IReadOnlyList<StoredReport> reports)
 {
     private const double LargeShare = 0.02;
 
@@ -104,7 +104,7 @@ internal sealed class MeasuredPass(SolutionEdits edits, CachePass caches, IReadO
         var holder = found.Holders.FirstOrDefault(one =>
             one.Kind == HolderKind.Field && SymbolFacts.Same(one.Symbol, field)
         );
-        return await new Registrations(edits).ApplyAsync(
+        return await registrations.ApplyAsync(
             solution,
             [WatchedField.Of(field)],
             (_, source, declaration) => MeasuredWatch.EditFor(source, declaration, holder),

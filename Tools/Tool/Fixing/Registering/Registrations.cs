@@ -9,6 +9,17 @@ namespace MemTrace.Tool.Fixing.Registering;
 /// <summary>Writes calls of <c>Watch</c> and <c>Gauge</c>. It keeps only edits that compile, and gives the reason for each other one.</summary>
 internal sealed class Registrations(SolutionEdits edits)
 {
+    private readonly Dictionary<WatchedField, string> _outlivingDispose = [];
+
+    /// <inheritdoc cref="Registration.MayOutliveDispose"/>
+    public bool WatchesMayOutliveDispose { get; init; }
+
+    /// <summary>About the watches that <c>Dispose</c> does not end.</summary>
+    public IEnumerable<string> Notes =>
+        _outlivingDispose.Select(watch =>
+            $"The watch of '{watch.Key.Name}' ends only when its object is collected, because {watch.Value}."
+        );
+
     public Task<Solution> WatchAsync(
         Solution solution,
         IEnumerable<WatchedField> fields,
@@ -19,7 +30,8 @@ internal sealed class Registrations(SolutionEdits edits)
             fields,
             (field, source, declaration) =>
             {
-                var edit = WatchEdit.Of(source, declaration, field.Kind == WatchKind.Holder ? null : $"{field.Kind}");
+                var kind = field.Kind == WatchKind.Holder ? null : $"{field.Kind}";
+                var edit = WatchEdit.Of(source, declaration, kind, WatchesMayOutliveDispose);
                 edit.Flaw ??= HolderWatch.ObstacleIn(source.Document.Project);
                 return edit;
             },
@@ -52,8 +64,9 @@ internal sealed class Registrations(SolutionEdits edits)
         IEnumerable<WatchedField> fields,
         Func<WatchedField, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
         Action<WatchedField, string> refuse
-    ) =>
-        CompilerErrors.ApplyWithoutNewAsync(
+    )
+    {
+        return CompilerErrors.ApplyWithoutNewAsync(
             solution,
             fields.ToArray(),
             async (current, field) =>
@@ -64,6 +77,8 @@ internal sealed class Registrations(SolutionEdits edits)
                     var edit = editOf(field, source, declaration);
                     if ((edit.Flaw ?? await MissingRuntimeAsync(source.Document.Project)) is { } obstacle)
                         throw new BadInputException(obstacle);
+                    if (edit.WhyWatchOutlivesDispose is { } cause)
+                        _outlivingDispose[field] = cause;
                     return await edits.CompleteAsync(
                         current,
                         SourceEdit.Apply(current, edit.Others.Prepend(edit).Where(file => !file.Changes.IsEmpty))
@@ -71,12 +86,19 @@ internal sealed class Registrations(SolutionEdits edits)
                 }
                 catch (BadInputException failure)
                 {
-                    refuse(field, failure.Message);
+                    Refuse(field, failure.Message);
                     return current;
                 }
             },
-            (field, error) => refuse(field, $"that would cause {error}")
+            (field, error) => Refuse(field, $"that would cause {error}")
         );
+
+        void Refuse(WatchedField field, string reason)
+        {
+            _outlivingDispose.Remove(field);
+            refuse(field, reason);
+        }
+    }
 
     /// <exception cref="BadInputException">It has none that can be edited.</exception>
     private static async Task<(AnalyzedDocument, SyntaxNode)> DeclarationOfAsync(Solution solution, WatchedField field)
