@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection.Metadata;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -11,7 +12,13 @@ namespace MemTrace.Analyzers.Contracts;
 /// </summary>
 internal static class ReferenceMarks
 {
-    public static ImmutableArray<ISymbol> Find(Compilation compilation, CancellationToken cancellationToken)
+    // Each project that follows a compilation asks again.
+    private static readonly ConditionalWeakTable<Compilation, StrongBox<ImmutableArray<ISymbol>>> Found = new();
+
+    public static ImmutableArray<ISymbol> Find(Compilation compilation, CancellationToken cancellationToken) =>
+        Found.GetValue(compilation, _ => new(Search(compilation, cancellationToken))).Value;
+
+    private static ImmutableArray<ISymbol> Search(Compilation compilation, CancellationToken cancellationToken)
     {
         var result = ImmutableArray.CreateBuilder<ISymbol>();
         foreach (var assembly in Candidates(compilation))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -19,7 +20,13 @@ internal sealed record SourceMarks(ImmutableArray<MarkedSite> Sites, ImmutableAr
     private static readonly ImmutableArray<string> OwnNames =
         [.. MemoryAttributeNames.Short, .. MemoryAttributeNames.Short.Select(static name => name + MemoryAttributeNames.Suffix)];
 
-    public static SourceMarks Find(Compilation compilation, CancellationToken cancellationToken)
+    // Each project above a compilation asks for its attributes again.
+    private static readonly ConditionalWeakTable<Compilation, SourceMarks> Found = new();
+
+    public static SourceMarks Find(Compilation compilation, CancellationToken cancellationToken) =>
+        Found.GetValue(compilation, _ => Search(compilation, cancellationToken));
+
+    private static SourceMarks Search(Compilation compilation, CancellationToken cancellationToken)
     {
         var names = new HashSet<string>(OwnNames, StringComparer.Ordinal);
         var hits = Scan(compilation, names, cancellationToken);

@@ -4,10 +4,10 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Projects;
 
 /// <summary>The severities in a project's <c>.editorconfig</c> and global files, which are parsed on first use.</summary>
-internal sealed class ConfiguredSeverities(IEnumerable<AdditionalText> files) : SyntaxTreeOptionsProvider
+internal sealed class ConfiguredSeverities(List<(string Path, string Text)> files) : SyntaxTreeOptionsProvider
 {
-    private readonly CancellableLazy<AnalyzerConfigSet> _configs = new(token =>
-        AnalyzerConfigSet.Create(files.Select(file => AnalyzerConfig.Parse(file.GetText(token)!, file.Path)).ToList())
+    private readonly CancellableLazy<AnalyzerConfigSet> _configs = new(_ =>
+        AnalyzerConfigSet.Create(files.Select(file => AnalyzerConfig.Parse(file.Text, file.Path)).ToList())
     );
 
     public override GeneratedKind IsGenerated(SyntaxTree tree, CancellationToken cancellationToken) =>

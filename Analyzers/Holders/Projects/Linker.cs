@@ -133,8 +133,12 @@ internal sealed class Linker
             .Compilation.Options.WithMetadataImportOptions(_importOptions)
             .WithAssemblyIdentityComparer(DesktopAssemblyIdentityComparer.Default);
         var compilation = project.Compilation.WithOptions(options).WithReferences(references);
+        return CompilationCache.GetOrAdd(project, compilation, () => WithGeneratedCode(project, compilation));
+    }
 
-        // What is generated depends on the references, so it cannot be added earlier.
+    /// <summary>What is generated depends on the references, so it cannot be added earlier.</summary>
+    private Compilation WithGeneratedCode(UnlinkedProject project, Compilation compilation)
+    {
         var generators = project.PendingGenerators.Select(generator => generator.AsSourceGenerator());
         if (generators.Any() && compilation.SyntaxTrees.FirstOrDefault()?.Options is CSharpParseOptions language)
         {

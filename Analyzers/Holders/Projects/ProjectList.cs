@@ -55,9 +55,11 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
         // InternalsVisibleTo and the references of libraries name a signed assembly with its key.
         var identity = analyzed.ReferencedAssemblyNames.FirstOrDefault(reference => reference.Name == Name);
+        var key = identity?.PublicKey ?? [];
+        var configs = Texts(ConfigKey, cancellationToken);
         var options = arguments
-            .CompilationOptions.WithCryptoPublicKey(identity?.PublicKey ?? [])
-            .WithSyntaxTreeOptionsProvider(new ConfiguredSeverities(Files(ConfigKey)));
+            .CompilationOptions.WithCryptoPublicKey(key)
+            .WithSyntaxTreeOptionsProvider(new ConfiguredSeverities(configs));
         return new(CSharpCompilation.Create(Name, trees, options: options), References())
         {
             AnnotationFiles = AnnotationFiles,
@@ -66,6 +68,13 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             IsDeclaredTest = IsDeclaredTest,
             IsForNativeAot = IsForNativeAot,
             PendingGenerators = [.. Generators()],
+            ListedSettings =
+            [
+                .. values.SelectMany(same => same.Select(value => (same.Key, value))),
+                .. configs,
+                .. Texts(AnnotationsKey, cancellationToken),
+                Convert.ToBase64String([.. key]),
+            ],
         };
     }
 
@@ -84,6 +93,9 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
     private IEnumerable<AdditionalText> Files(string key) =>
         values[key].Distinct().SelectMany(path => files[path].Take(1));
+
+    private List<(string Path, string Text)> Texts(string key, CancellationToken cancellationToken) =>
+        [.. Files(key).Select(file => (file.Path, file.GetText(cancellationToken)!.ToString()))];
 
     private bool? Flag(string key) => bool.TryParse(values[key].FirstOrDefault(), out var isOn) ? isOn : null;
 }

@@ -38,6 +38,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
     public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
 
+    /// <summary>All that a parsed compilation depends on, beside its trees and references. Null for one that was given.</summary>
+    public ImmutableArray<object>? ListedSettings { get; init; }
+
     /// <summary>The MSBuild property <c>IsTestProject</c>, if it is set.</summary>
     public bool? IsDeclaredTest { get; init; }
 
