@@ -15,14 +15,13 @@ public sealed class FixedProgramTests
         }
         """;
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("Queues", 24, 0.7)]
     [InlineData("Unaccounted", 16, 0.8)]
     [InlineData("Basic", 16, 0.5)]
     [InlineData("Leases", 16, 0.5)]
     public async Task FaultyPrograms_AreFixedAndBehaveAsBefore(string generator, int programs, double leastShare)
     {
-        LongTests.SkipUnlessEnabled();
         var tally = new FixTally();
 
         await FixJudge.JudgeAsync(

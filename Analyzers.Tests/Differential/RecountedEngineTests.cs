@@ -6,11 +6,9 @@ namespace MemTrace.Analyzers.Tests.Differential;
 /// <summary>The first seeds of <see cref="RecountSurvey"/>.</summary>
 public sealed class RecountedEngineTests
 {
-    [Fact]
+    [Fact, LongTest]
     public async Task Engines_GetNoFalseWarning_NoWrongFix_AndNoSilentDrift()
     {
-        LongTests.SkipUnlessEnabled();
-
         var seeds = await Task.WhenAll(Enumerable.Range(0, 16).Select(EngineJudgement.OfSeedAsync));
 
         EngineJudgement[] all = [.. seeds.SelectMany(pair => pair)];
@@ -22,7 +20,7 @@ public sealed class RecountedEngineTests
     }
 
     /// <summary>Shapes that few seeds have. A change to the generator needs new seeds for them.</summary>
-    [Theory]
+    [Theory, LongTest]
     [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Refused))]
     [InlineData(228, "the disposal has the same wrong amount", nameof(EngineOutcome.Refused))]
     [InlineData(251, "a stored cost is assigned to the counter", nameof(EngineOutcome.Undecided))]
@@ -41,8 +39,6 @@ public sealed class RecountedEngineTests
     [InlineData(1707, "an uncounted field is subtracted already", nameof(EngineOutcome.Refused))]
     public async Task RareShape_IsAccepted_AndItsTwinGetsNoWrongFix(int seed, string shape, string outcomeOfTwin)
     {
-        LongTests.SkipUnlessEnabled();
-
         EngineJudgement[] pair = await EngineJudgement.OfSeedAsync(seed);
 
         TestContext.Current.TestOutputHelper!.WriteLine($"{shape}\n{pair[0]}\n{pair[1]}");

@@ -1,5 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Package;
 
+[LongTest]
 public sealed class AnnotationFileNameTests
 {
     private const string Annotation = "// The vendor's log.\n\nTracksMemory(All) ; Vendor.Log.Read(long, long)\n";

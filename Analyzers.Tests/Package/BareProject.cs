@@ -15,7 +15,6 @@ internal static class BareProject
         params IEnumerable<(string Name, string Content)> files
     )
     {
-        LongTests.SkipUnlessEnabled();
         using UserFolder user = new();
         user.Write(
             "Bare/Bare.proj",

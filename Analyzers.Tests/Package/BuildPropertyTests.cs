@@ -1,5 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Package;
 
+[LongTest]
 public sealed class BuildPropertyTests
 {
     [Theory]

@@ -4,7 +4,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 
 public sealed class CompilerVersionTests
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData("roslyn4.8", "Default", "warning", "4.8")]
     [InlineData("roslyn4.10", "Enforce", "error", "4.10")]
     [InlineData("roslyn4.10", "Strict", "error", "4.10")]
@@ -21,7 +21,7 @@ public sealed class CompilerVersionTests
         );
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("roslyn4.11", "Enforce", "")]
     [InlineData("roslyn10.0", "Enforce", "")]
     [InlineData("roslyn4.8", "None", "")]

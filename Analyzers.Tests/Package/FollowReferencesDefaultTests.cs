@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 
 public sealed class FollowReferencesDefaultTests
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData("Exe", "Enforce", "", true, true)]
     [InlineData("WinExe", "Strict", "", true, true)]
     [InlineData("Exe", "All", "", true, true)]
@@ -23,7 +23,6 @@ public sealed class FollowReferencesDefaultTests
         bool writesGeneratedFiles
     )
     {
-        LongTests.SkipUnlessEnabled();
         using UserFolder user = new();
         user.Write(
             "Bare.proj",

@@ -3,7 +3,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>All tests of the packages: they share one feed and one build of the consumers, and run one after another.</summary>
-[LongTests]
+[LongTest]
 [CollectionDefinition(Name)]
 public sealed class PackageCollection : ICollectionFixture<Consumers>
 {

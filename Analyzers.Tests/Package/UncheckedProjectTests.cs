@@ -33,10 +33,9 @@ public sealed class UncheckedProjectTests
         ("LacksAnnotations", "Enforce", "<Below>Plain</Below>", ""),
     ];
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Severity_DependsOnTheCauseAndOnWhereTheModeIsSet()
     {
-        LongTests.SkipUnlessEnabled();
         using UserFolder user = new();
         user.Write("Ann's (1)/Caching/MemTrace.Annotations.Pages.txt", "");
         user.Write("Plain/bin/MemTrace.Annotations.txt", "");

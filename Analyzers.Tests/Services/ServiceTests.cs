@@ -15,11 +15,10 @@ public sealed class ServiceTests(ITestOutputHelper output)
     public async Task CorrectService_GetsNoWarning(string name) =>
         Assert.DoesNotContain(await FindingsAsync(Service.Read(name).Source), finding => IsWarning(finding.Rule));
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Names))]
     public async Task EachFault_GetsTheRecordedRules(string name)
     {
-        LongTests.SkipUnlessEnabled();
         var service = Service.Read(name);
         var before = await FindingsAsync(service.Source);
 

@@ -38,10 +38,9 @@ public sealed class CoverageCommandTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Checks_a_solution_without_MemTrace_and_leaves_its_files_alone()
     {
-        LongTests.SkipUnlessEnabled();
         _folder.Write("All.slnx", """<Solution><Project Path="App/App.csproj" /></Solution>""");
         _folder.Write("App/App.csproj", Project);
         _folder.Write("App/Reader.cs", Source);
@@ -59,10 +58,9 @@ public sealed class CoverageCommandTests : IDisposable
         Assert.Equal(before, Files());
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Explain_uses_the_settings_of_a_project_that_has_MemTrace()
     {
-        LongTests.SkipUnlessEnabled();
         var settings = $"""
             <PropertyGroup><MemTracePools>true</MemTracePools></PropertyGroup>
             <ItemGroup><Analyzer Include="NotBuilt/MemTrace.Analyzers.dll" /></ItemGroup>
@@ -100,10 +98,9 @@ public sealed class CoverageCommandTests : IDisposable
         Assert.Contains("MSB4025", text);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Gives_the_cause_if_the_generator_of_a_project_does_not_build()
     {
-        LongTests.SkipUnlessEnabled();
         var reference =
             """<ProjectReference Include="../Gen/Gen.csproj" OutputItemType="Analyzer" ReferenceOutputAssembly="false" />""";
         _folder.Write("App/App.csproj", Project.Replace("</Project>", $"<ItemGroup>{reference}</ItemGroup></Project>"));

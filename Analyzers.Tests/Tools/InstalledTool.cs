@@ -125,6 +125,6 @@ public sealed class InstalledTool : IAsyncLifetime
     }
 }
 
-[LongTests]
+[LongTest]
 [CollectionDefinition(nameof(InstalledTool))]
 public sealed class InstalledToolCollection : ICollectionFixture<InstalledTool>;

@@ -13,10 +13,9 @@ public sealed class RestoreStampTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Restore_IsSkipped_UntilAnInputOrItsResultChanges()
     {
-        LongTests.SkipUnlessEnabled();
         _folder.Write("App/App.csproj", Project);
         Assert.True(await RestoresAsync());
         Assert.False(await RestoresAsync());

@@ -5,10 +5,9 @@ namespace MemTrace.Tests.Caching;
 /// <summary>Another process makes the calls, because it limits its heap.</summary>
 public sealed class OutOfMemoryTests
 {
-    [Fact]
+    [Fact, LongTest]
     public async Task CallOnAFullHeap_ChangesAllOrNothing_AndNeverFailsToFreeMemory()
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         string[] lines = await SubjectProcess.RunAsync("out-of-memory", "DOTNET_gcConcurrent=0");
 
         Assert.All(lines, line => Assert.Contains(" intact ", line, StringComparison.Ordinal));

@@ -14,10 +14,9 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
 {
     private const string Held = "MemTrace.Tests.Subject.HeldCopies";
 
-    [Fact]
+    [Fact, LongTest]
     public async Task BytesOnTheHeap_EqualTheTrace_PartByPart()
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         using var subject = Start();
         using var end = new EndOf(subject);
         var told = await subject.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);

@@ -9,10 +9,9 @@ public sealed class ClusterTests(ITestOutputHelper output)
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Faults_LoseNoWrite_AndKeepTheTraceExactAndUnderItsLimit()
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         using var cluster = new LocalCluster();
         var run = new FaultRun(cluster, output.WriteLine, Token);
 
@@ -20,10 +19,9 @@ public sealed class ClusterTests(ITestOutputHelper output)
         await run.RunAsync(MemoryBudget.MinBytes, [Fault.StallApplier]);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Command_ServesKeysAndThePage_UntilItIsStopped()
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The test sends a Unix signal.");
         using Process demo = Start("--seconds", "1", "--stay");
         try

@@ -4,6 +4,7 @@ using static MemTrace.Sanitizer.Tests.Package.UserSolution;
 
 namespace MemTrace.Sanitizer.Tests.Package;
 
+[LongTest]
 public sealed class RunnerTests(UserSolution solution)
 {
     public static TheoryData<string> Projects => [.. TestProject.All.Select(project => project.Name)];

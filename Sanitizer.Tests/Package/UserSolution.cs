@@ -22,8 +22,6 @@ public sealed class UserSolution : IAsyncLifetime
 
     public static string Configuration => Metadata("Configuration");
 
-    private static bool IsEnabled => Environment.GetEnvironmentVariable("MEMTRACE_LONG_TESTS") == "true";
-
     private static string Programs => Path.Combine(Repository, "Sanitizer.Tests", "Package", "Programs");
 
     /// <summary>The projects share a compiler process that nobody else uses.</summary>
@@ -38,7 +36,7 @@ public sealed class UserSolution : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!IsEnabled)
+        if (!LongTests.AreEnabled)
             return;
 
         string[] pack =
@@ -86,7 +84,7 @@ public sealed class UserSolution : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         string[] shutdown = [Metadata("CompilerServer"), $"-pipename:{CompilerPipe}", "-shutdown"];
-        if (IsEnabled)
+        if (LongTests.AreEnabled)
             await DotNet.RunAsync(_folder.Path, packageCache: null, shutdown, CancellationToken.None);
         _folder.Dispose();
     }
@@ -141,10 +139,9 @@ public sealed class UserSolution : IAsyncLifetime
     public string ReportFile(string project, string pattern) =>
         Assert.Single(Directory.GetFiles(ReportFolder(project), pattern));
 
-    /// <summary>Runs the SDK in the folder of a project, or skips the test.</summary>
+    /// <summary>Runs the SDK in the folder of a project.</summary>
     internal Task<DotNetResult> RunAsync(string project, params string[] arguments)
     {
-        Assert.SkipUnless(IsEnabled, "Set MEMTRACE_LONG_TESTS=true to run the tests that build projects.");
         if (Directory.Exists(ReportFolder(project)))
             Directory.Delete(ReportFolder(project), recursive: true);
 

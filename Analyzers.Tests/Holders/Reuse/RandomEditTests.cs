@@ -103,11 +103,10 @@ public sealed partial class RandomEditTests
     public static TheoryData<string> Programs => HolderProgramTests.Names;
 
     /// <summary>An even seed has the storage in a referenced project.</summary>
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Seeds))]
     public async Task EditsInAWorkspace_GiveTheResultsOfFreshRuns(int seed)
     {
-        LongTests.SkipUnlessEnabled();
         using var workspace = new TestSolution();
         workspace.Add("Storage", "");
         workspace.Add("App", "", seed % 2 == 0 ? ["Storage"] : []);

@@ -96,16 +96,16 @@ public sealed partial class DumpTests
 
     public DumpTests() => Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
 
-    [Theory]
-    [InlineData(OptimizationLevel.Release, "0")]
-    [InlineData(OptimizationLevel.Debug, "1")]
-    public async Task EachShape_GetsItsRow_AndTheRowsAddUpToTheLiveHeap(
-        OptimizationLevel optimization,
-        string usesServerGc
-    )
+    [Fact]
+    public Task EachShape_GetsItsRow_AndTheRowsAddUpToTheLiveHeap() =>
+        AssertShapesAsync(OptimizationLevel.Release, usesServerGc: "0");
+
+    [Fact, LongTest]
+    public Task EachShape_GetsItsRow_InADebugBuildWithTheServerCollector() =>
+        AssertShapesAsync(OptimizationLevel.Debug, usesServerGc: "1");
+
+    private static async Task AssertShapesAsync(OptimizationLevel optimization, string usesServerGc)
     {
-        if (optimization == OptimizationLevel.Debug)
-            LongTests.SkipUnlessEnabled();
         using var program = new TestProgram(Shapes, optimization);
         var (_, line) = await program.StartAsync(("DOTNET_gcServer", usesServerGc));
         var (live, trace) = (Number(line.Split(' ')[0]), Number(line.Split(' ')[1]));
@@ -124,10 +124,9 @@ public sealed partial class DumpTests
         Assert.DoesNotContain(Secret, JsonHeapReport.Render(report) + new HtmlHeapReport(report).Render());
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task ListOfARunningThread_IsInEachSnapshot()
     {
-        LongTests.SkipUnlessEnabled();
         const string Busy = """
             new Thread(() =>
             {
@@ -149,10 +148,9 @@ public sealed partial class DumpTests
     }
 
     /// <summary>The process crashes if the native reader is gone when the thread ends.</summary>
-    [Fact]
+    [Fact, LongTest]
     public async Task ThreadThatHasReadADump_CanEnd()
     {
-        LongTests.SkipUnlessEnabled();
         using var program = new TestProgram(TestProgram.Idle);
         var running = await RunningProgram.WithIdAsync((await program.StartAsync()).Process.Id);
 
@@ -173,10 +171,9 @@ public sealed partial class DumpTests
         Assert.Contains("libmscordaccore", File.ReadAllText("/proc/self/maps"));
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task TakenDump_IsDeletedAtOnce_AndIsRefusedForAnotherSolution()
     {
-        LongTests.SkipUnlessEnabled();
         using var program = new TestProgram(TestProgram.Idle);
         var (process, _) = await program.StartAsync();
 
@@ -190,10 +187,9 @@ public sealed partial class DumpTests
         Assert.False(process.HasExited);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task GivenDump_IsOnlyRead_AndIsRefusedWithoutItsWholeHeap()
     {
-        LongTests.SkipUnlessEnabled();
         using var program = new TestProgram($"var data = new byte[5_000_000]; {TestProgram.Idle} GC.KeepAlive(data);");
         var client = new DiagnosticsClient((await program.StartAsync()).Process.Id);
         var (whole, small) = (program.PathOf("whole.dmp"), program.PathOf("small.dmp"));

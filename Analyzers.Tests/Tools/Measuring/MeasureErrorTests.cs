@@ -87,10 +87,9 @@ public sealed class MeasureErrorTests : IDisposable
         );
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task TemporaryFolderOfTheTool_GetsTheDump_WhicheverTheProgramHas()
     {
-        LongTests.SkipUnlessEnabled();
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
         using var program = new TestProgram(TestProgram.Idle);
         var (process, _) = await program.StartAsync();

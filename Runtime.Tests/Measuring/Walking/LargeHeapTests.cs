@@ -6,12 +6,11 @@ namespace MemTrace.Tests.Measuring.Walking;
 [Collection(AloneCollection.Name)]
 public sealed class LargeHeapTests : MeasuringTest
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData(WatchKind.Cache, 24 + 32 * 1_100_000)]
     [InlineData(WatchKind.CountedCache, 0)]
     public void CacheOfOverAMillionObjects_IsReadWhole_AndHidesNoHolder(WatchKind kind, long cacheBytes)
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         object[] items = OldObjects(1_100_000);
         Watch("cache", items, kind);
         Watch("queue", new[] { Block(), items[^1] });
@@ -33,11 +32,10 @@ public sealed class LargeHeapTests : MeasuringTest
         Assert.Equal(new Sample(32 + BlockBytes), samples[1]);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void LongList_TakesLittleScratchMemory()
     {
         const int Links = 1_000_000;
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         Link? head = null;
         for (int count = 0; count < Links; count++)
             head = new Link(new object[1], head);

@@ -7,12 +7,11 @@ namespace MemTrace.Tests.Measuring.Walking;
 [Collection(AloneCollection.Name)]
 public sealed class SeededGraphTests
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData("DOTNET_gcServer=0", "server: False")]
     [InlineData("DOTNET_gcServer=1", "server: True")]
     public async Task BesideEachKindOfCollection_BytesAreThoseOfAnIdentityWalk(string variable, string collector)
     {
-        Assert.SkipUnless(LongTests.AreEnabled, LongTests.SkipReason);
         Assert.SkipWhen(Environment.ProcessorCount == 1, "The server collector needs two processors.");
 
         Assert.Equal([collector], await SubjectProcess.RunAsync("graphs", variable, "DOTNET_gcConcurrent=1"));
