@@ -42,13 +42,10 @@ public sealed class MapBuilderTests
             ├─ accepted   Sender._last  App.cs(16,11)
             └─ counted    Sender._sent (counter: Sender._bytes)  App.cs(14,28)
 
-            Collections of buffers
-            └─ counted    Sender._sent (counter: Sender._bytes)  App.cs(14,28)
-
             Counters
             └─ Sender._bytes  App.cs(13,25)
 
-            1 cache, 3 holders: 1 uncounted, 1 accepted, 1 counted. 1 collection of buffers: 1 counted.
+            1 cache, 3 holders: 1 uncounted, 1 accepted, 1 counted.
 
             """,
             new TextMap(map, hasColors: false).Render()

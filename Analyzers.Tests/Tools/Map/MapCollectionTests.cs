@@ -11,7 +11,7 @@ public sealed class MapCollectionTests
 
         Assert.EndsWith("1 collection of buffers: 1 uncounted.", map.Summary);
         Assert.Contains(
-            "Collections of buffers\n└─ uncounted  Inbox.Frames",
+            "only with 'check --buffer-collections' or MemTraceBufferCollections.\n└─ uncounted  Inbox.Frames",
             new TextMap(map, hasColors: false).Render()
         );
         Assert.Contains(

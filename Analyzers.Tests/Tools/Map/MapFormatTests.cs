@@ -11,7 +11,7 @@ public sealed class MapFormatTests
     private const int HolderCount = 200;
 
     [Theory]
-    [InlineData(0, "Add their size")]
+    [InlineData(0, "memtrace fix --measured.*MemoryTrace.Watch")]
     [InlineData(HolderCount - 1, "memtrace check")]
     public void DetailsOfAHolder_GiveTheNextStep(int holder, string step) =>
         Assert.Matches(

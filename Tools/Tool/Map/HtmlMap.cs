@@ -73,11 +73,11 @@ internal sealed class HtmlMap(MemoryMap map)
                 ", ",
                 cache.Members
             )}</small></header>
-              <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch).DefaultIfEmpty(
-                Html.Of($"<p>{MapCache.NoHolders}</p>")
-            )}</div>
+              <div>{cache.Holders.GroupBy(holder => holder.State).Select(Branch)}{cache.Remarks.Select(Remark)}</div>
             </section>
             """;
+
+    private static Html Remark(string text) => $"<p>{text}</p>";
 
     private Html Collections() =>
         $"""

@@ -49,10 +49,12 @@ internal static class MapBuilder
             notes.Add(
                 $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"
             );
-        return new(name, folder, caches, [.. CountersOf(linked)], notes, (failure ?? collections.Failure) is null)
-        {
-            Collections = [.. CollectionsOf(collections)],
-        };
+        return SingleListing.Of(
+            new(name, folder, caches, [.. CountersOf(linked)], notes, (failure ?? collections.Failure) is null)
+            {
+                Collections = [.. CollectionsOf(collections)],
+            }
+        );
     }
 
     private static IEnumerable<MapHolder> CollectionsOf(CollectionFindings found) =>

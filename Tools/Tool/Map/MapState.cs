@@ -16,7 +16,7 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
         new(0, "uncounted", "Nothing counts the bytes here.", "#c62f3b", TextStyle.Red)
         {
             NextStep =
-                "Add their size to a [CountsMemory] counter or a trace, and subtract it when they leave. To accept the holder, suppress MT1010 at it. If its source is no cache, remove that annotation.",
+                "Run 'memtrace fix' to count the bytes. For a large field, 'memtrace fix --measured' adds a call of MemoryTrace.Watch. To accept the holder, suppress its warning. If its source is no cache, put '#' before that line in MemTrace.Annotations.txt.",
         };
 
     public static MapState Undecided { get; } =

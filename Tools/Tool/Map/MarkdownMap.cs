@@ -27,11 +27,10 @@ internal sealed class MarkdownMap(MemoryMap map)
     {
         yield return $"## {Escape(cache.Name)}";
         yield return Escape($"{string.Join(", ", cache.Members)}: {map.PositionOf(cache.Place)}");
+        foreach (var remark in cache.Remarks)
+            yield return Escape(remark);
         if (cache.Holders.Count == 0)
-        {
-            yield return MapCache.NoHolders;
             yield break;
-        }
 
         yield return string.Join('\n', ["```mermaid", .. MermaidDiagram.Of(cache), "```"]);
         yield return Table(

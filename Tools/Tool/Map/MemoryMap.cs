@@ -27,18 +27,14 @@ internal sealed record MemoryMap(
     public string NotesTitle => $"{Words.Count(Notes.Count, "note")} about this map";
 
     public const string CollectionsTitle = "Collections of buffers";
-    public const string CollectionsRemark = "Listed by their types, wherever their bytes come from";
+    public const string CollectionsRemark =
+        "Found by their types. They get warnings only with 'check --buffer-collections' or MemTraceBufferCollections";
 
-    /// <summary>The worst first. Each has one store, whose only step is the declaration.</summary>
+    /// <summary>Those that are under no cache, the worst first. Each has one store, whose only step is the declaration.</summary>
     public IReadOnlyList<MapHolder> Collections { get; init; } = [];
 
-    /// <summary>A holder of bytes from several caches counts once, with its worst state.</summary>
     public IEnumerable<KeyValuePair<MapState, int>> Totals =>
-        Caches
-            .SelectMany(cache => cache.Holders)
-            .OrderBy(holder => holder.State.Rank)
-            .DistinctBy(holder => (holder.Name, holder.Place))
-            .CountBy(holder => holder.State);
+        Caches.SelectMany(cache => cache.Holders).CountBy(holder => holder.State).OrderBy(total => total.Key.Rank);
 
     /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c></summary>
     public string Summary =>
@@ -67,17 +63,27 @@ internal sealed record MapCache(
     IReadOnlyList<MapHolder> Holders
 )
 {
-    public const string NoHolders = "No holder was found.";
+    /// <summary>The titles of the lists that have its other holders, and how many each has.</summary>
+    public IReadOnlyList<(string Title, int Count)> OtherLists { get; init; } = [];
+
+    /// <summary>Sentences that follow its holders.</summary>
+    public IEnumerable<string> Remarks =>
+        Holders.Count + OtherLists.Count == 0
+            ? ["No holder was found."]
+            : OtherLists.Select(list => $"See '{list.Title}' for {Words.Count(list.Count, "holder")} of these bytes.");
 }
 
 internal sealed record MapCounter(string Name, SourceRange? Place);
 
 /// <param name="Name">The field, or the task or <c>await</c> with its member.</param>
 /// <param name="Place">Its declaration or expression.</param>
-/// <param name="Stores">The ways by which it gets the bytes of one cache, the worst first.</param>
+/// <param name="Stores">The ways by which it gets cached bytes, the worst first.</param>
 internal sealed record MapHolder(string Name, SourceRange? Place, IReadOnlyList<MapStore> Stores)
 {
     public MapState State => Stores[0].State;
+
+    /// <summary>It is equal in each list that finds the holder.</summary>
+    public (string Name, SourceRange? Place) Identity => (Name, Place);
 
     public HolderKind Kind { get; init; }
 

@@ -23,12 +23,15 @@ internal sealed class TextMap(MemoryMap map, bool hasColors)
     private IEnumerable<string> Cache(MapCache cache) =>
         Tree(
             $"{Paint(Bold, cache.Name)} {At($"({string.Join(", ", cache.Members)})", cache.Place)}",
-            [.. cache.Holders.Select(Holder).DefaultIfEmpty([MapCache.NoHolders])]
+            [.. cache.Holders.Select(Holder), .. cache.Remarks.Select(remark => new[] { Words.Printable(remark) })]
         );
 
     private IEnumerable<string> Collections() =>
         map.Collections.Count > 0
-            ? Tree(Paint(Bold, MemoryMap.CollectionsTitle), [.. map.Collections.Select(Holder)])
+            ? Tree(
+                $"{Paint(Bold, MemoryMap.CollectionsTitle)}. {MemoryMap.CollectionsRemark}.",
+                [.. map.Collections.Select(Holder)]
+            )
             : [];
 
     private IEnumerable<string> Counters() =>

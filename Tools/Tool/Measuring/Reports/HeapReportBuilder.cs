@@ -63,16 +63,12 @@ internal static class HeapReportBuilder
     {
         var kept =
             from claim in claims
-            from holder in claim.Places.SelectMany(place => holderAt(place).OnMap).DistinctBy(KeyOf)
-            group claim.Bytes + claim.CachedBytes + claim.SharedBytes by KeyOf(holder);
+            from holder in claim.Places.SelectMany(place => holderAt(place).OnMap).DistinctBy(one => one.Identity)
+            group claim.Bytes + claim.CachedBytes + claim.SharedBytes by holder.Identity;
         var large = kept.Where(bytes => bytes.Sum() >= limit).Select(bytes => bytes.Key).ToHashSet();
         return map
             .Caches.SelectMany(cache => cache.Holders)
-            .Where(holder => holder.State == MapState.Uncounted && !large.Contains(KeyOf(holder)))
-            .DistinctBy(KeyOf);
-
-        // A holder is on the map once for each cache.
-        static object KeyOf(MapHolder holder) => (holder.Kind, holder.Place);
+            .Where(holder => holder.State == MapState.Uncounted && !large.Contains(holder.Identity));
     }
 
     /// <summary>A dump cannot tell garbage from objects whose roots it lacks. Roots go missing in running threads, so less is tolerated there.</summary>
