@@ -6,6 +6,9 @@ namespace MemTrace.Hosting.Tests;
 public sealed class BrowserTests : HostTest
 {
     private const int PhoneWidth = 360;
+    private const int DesktopWidth = 1100;
+
+    private readonly ConcurrentQueue<string> _errors = [];
 
     [Fact]
     public async Task Page_OnAPhone_ShowsNamesAsText_AndFollowsTheTrace()
@@ -15,21 +18,17 @@ public sealed class BrowserTests : HostTest
         MemoryTrace odd = Root.Child("<b>a/b</b> & #?% 日志" + new string('x', 200));
         using EntryCache cache = CacheWithOneEntry(odd);
         using CachedEntries copy = cache.CopyRange(1, 2, filePath: "<b>Apply.cs", lineNumber: 7);
-        IPage page = await browser.NewPageAsync();
-        page.DefaultTimeout = Chromium.DeadlineMilliseconds;
-        ConcurrentQueue<string> errors = [];
-        page.PageError += (_, error) => errors.Enqueue(error.Message);
-        page.Console += (_, line) => errors.Enqueue(line.Message.Text);
 
-        await page.GoToAsync($"{Http.BaseAddress}debug/memory");
-        await ShowsAsync("#tree", odd.Name);
-        await ShowsAsync("#copies", "<b>Apply.cs:7");
+        IPage page = await OpenAsync(browser);
+        await ShowsAsync(page, "#tree", odd.Name);
+        await ShowsAsync(page, "#nodes", odd.Name);
+        await ShowsAsync(page, "#copies", "<b>Apply.cs:7");
         MemoryReservation held = await odd.ReserveAsync(1000, Token, "<b>Held.cs", 8);
         Task<MemoryReservation> blocked = odd.ReserveAsync(12_000, Token, "<b>Blocked.cs", 9).AsTask();
-        await ShowsAsync("#stall:not([hidden])", "stalled at the limit of <b>store</b>");
-        await ShowsAsync("#caches", "Not registered");
-        await ShowsAsync("#waiting", "held up by the limit of <b>store</b>");
-        await ShowsAsync("#reservations", "<b>Held.cs:8");
+        await ShowsAsync(page, "#stall:not([hidden])", "stalled at the limit of <b>store</b>");
+        await ShowsAsync(page, "#caches", "Not registered");
+        await ShowsAsync(page, "#waiting", "held up by the limit of <b>store</b>");
+        await ShowsAsync(page, "#reservations", "<b>Held.cs:8");
         Assert.Single(await page.QuerySelectorAllAsync("#parts line.limit"));
         Assert.Empty(await page.QuerySelectorAllAsync("#heap .limit"));
         Assert.Empty(await page.QuerySelectorAllAsync("b"));
@@ -40,22 +39,22 @@ public sealed class BrowserTests : HostTest
             )
         );
 
-        await page.EvaluateExpressionAsync("document.querySelector('#largest a').click()");
-        await ShowsAsync("#tree > li > .row", odd.Name);
+        await page.EvaluateExpressionAsync("document.querySelector('#caches a').click()");
+        await ShowsAsync(page, "#tree > li > .row", odd.Name);
         odd.Add(2048);
-        await ShowsAsync("#parts", "added 2.0 KiB");
+        await ShowsAsync(page, "#parts", "added 2.0 KiB");
         using (odd.Watch(this, _ => new byte[1000]))
         using (odd.Gauge(this, _ => -1))
         {
             odd.Measure();
-            await ShowsAsync("#tree", "measured 1.0 KiB");
-            await ShowsAsync("#tree", "Incomplete");
+            await ShowsAsync(page, "#tree", "measured 1.0 KiB");
+            await ShowsAsync(page, "#tree", "Incomplete");
         }
 
-        Assert.Empty(errors);
+        Assert.Empty(_errors);
 
         App.Services.GetRequiredService<MemoryPressure>().Register(cache);
-        await ShowsAsync("#caches", "Evicted 1 time for requests");
+        await ShowsAsync(page, "#caches", "Evicted 1 time for requests");
 
         (await blocked).Dispose();
         held.Dispose();
@@ -63,15 +62,112 @@ public sealed class BrowserTests : HostTest
         cache.Dispose();
         odd.Subtract(2048);
         Root.Remove(odd.Name);
-        await ShowsAsync("#error:not([hidden])", $"has no child '{odd.Name}'");
+        await ShowsAsync(page, "#error:not([hidden])", $"has no child '{odd.Name}'");
+    }
 
-        Task ShowsAsync(string selector, string text) =>
-            UntilAsync(() =>
-                page.EvaluateFunctionAsync<bool>(
-                    "(selector, text) => !!document.querySelector(selector)?.textContent.includes(text)",
-                    selector,
-                    text
-                )
-            );
+    [Fact]
+    public async Task Page_WithOnlyGauges_HasTheTreeFirst_AndNothingAboutCachesOrCopies()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
+        await StartAsync();
+        using IDisposable outbox = Root.Child("Mirror._outbox").Gauge(this, static _ => 2048);
+        using IDisposable history = Root.Child("History._seen").Gauge(this, static _ => 1024);
+        Root.Measure();
+
+        IPage page = await OpenAsync(browser);
+
+        Assert.Equal(["Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
+        Assert.Equal(["Trace", "Managed heap"], await VisibleAsync(page, "dt"));
+        Assert.Equal(
+            ["Mirror._outbox 2.0 KiB", "History._seen 1.0 KiB"],
+            await VisibleAsync(page, "#nodes .legend > *")
+        );
+        Assert.Empty(_errors);
+    }
+
+    [Fact]
+    public async Task Page_WithAnEntryCache_NamesOnlyThePartsInUse()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
+        await StartAsync();
+        using EntryCache cache = CacheWithOneEntry(Root.Child("groups").Child("1"));
+
+        IPage page = await OpenAsync(browser);
+
+        Assert.Equal(
+            ["Trace tree", "Trace by node", "Trace and managed heap", "Trace by part", "Caches", "Largest nodes"],
+            await VisibleAsync(page, "h2")
+        );
+        string[] keys = await VisibleAsync(page, "#parts .legend > *");
+        Assert.Equal(["resident", "storage"], keys.Select(key => key.Split(' ')[0]));
+    }
+
+    [Fact]
+    public async Task Panel_AppearsAtItsFirstUse_AndStays()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
+        await StartAsync("SampleInterval=01:00:00");
+        IPage page = await OpenAsync(browser);
+        Assert.DoesNotContain("Reservations", await VisibleAsync(page, "h2"));
+
+        using (await Root.ReserveAsync(1000, Token, "Held.cs", 8))
+            await ShowsAsync(page, "#reservations", "Held.cs:8");
+
+        await ShowsAsync(page, "#reservations", "None");
+    }
+
+    [Fact]
+    public async Task Chart_WithManyNodes_SumsTheSmallOnes_AndKeepsEachColor()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
+        await StartAsync("SampleInterval=01:00:00");
+        foreach (int bytes in Enumerable.Range(1, 20))
+            Root.Child($"n{bytes}").Add(bytes);
+        IPage page = await OpenAsync(browser);
+        await ShowsAsync(page, "#nodes", "n13 13 B" + "other 78 B");
+
+        Root.Child("__proto__").Add(100);
+
+        await ShowsAsync(page, "#nodes", "n14 14 B" + "other 91 B");
+        Assert.Equal(["n20 20 B"], await VisibleAsync(page, "#nodes .legend > :has(.node1)"));
+        Assert.Equal(["__proto__ 100 B"], await VisibleAsync(page, "#nodes .legend > :has(.node8)"));
+        Assert.Equal(["n20"], await VisibleAsync(page, "#tree ul li:has(.node1) a"));
+    }
+
+    private static Task ShowsAsync(IPage page, string selector, string text) =>
+        UntilAsync(() =>
+            page.EvaluateFunctionAsync<bool>(
+                """
+                (selector, text) => {
+                    const found = document.querySelector(selector);
+                    return !!found?.checkVisibility() && found.textContent.includes(text);
+                }
+                """,
+                selector,
+                text
+            )
+        );
+
+    /// <summary>The text of each visible match, without that of its child elements.</summary>
+    private static Task<string[]> VisibleAsync(IPage page, string selector) =>
+        page.EvaluateFunctionAsync<string[]>(
+            """
+            selector => [...document.querySelectorAll(selector)]
+                .filter(found => found.checkVisibility())
+                .map(found => [...found.childNodes].find(node => node instanceof Text).data.trim())
+            """,
+            selector
+        );
+
+    /// <summary>Returns when the page shows its first report.</summary>
+    private async Task<IPage> OpenAsync(IBrowser browser)
+    {
+        IPage page = await browser.NewPageAsync();
+        page.DefaultTimeout = Chromium.DeadlineMilliseconds;
+        page.PageError += (_, error) => _errors.Enqueue(error.Message);
+        page.Console += (_, line) => _errors.Enqueue(line.Message.Text);
+        await page.GoToAsync($"{Http.BaseAddress}debug/memory");
+        await ShowsAsync(page, "#tree", Root.Name);
+        return page;
     }
 }

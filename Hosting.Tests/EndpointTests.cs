@@ -103,6 +103,42 @@ public sealed class EndpointTests : HostTest
     }
 
     [Fact]
+    public async Task Sample_HasTheLargestChildrenOfTheRoot_AndTheSumOfTheRest()
+    {
+        await StartAsync();
+        Root.Add(100);
+        foreach (int bytes in Enumerable.Range(1, 12).Shuffle())
+            Root.Child($"n{bytes}").Child("below").Add(bytes);
+
+        JsonNode nodes = (await ReportAsync("?node=n1"))["current"]!["nodes"]!;
+
+        Assert.Equal(
+            Enumerable.Range(3, 10).Reverse().Select(bytes => ($"n{bytes}", bytes)),
+            nodes["items"]!.AsArray().Select(node => ((string)node!["name"]!, (int)node["totalBytes"]!))
+        );
+        Assert.Equal(100 + 1 + 2, (int?)nodes["otherBytes"]);
+    }
+
+    [Fact]
+    public async Task History_KeepsTheBytesOfANodeThatWasEmptied()
+    {
+        await StartAsync("SampleInterval=00:00:00.25");
+        Root.Child("outbox").Add(7);
+        await UntilAsync(async () => HasOutbox(await ReportAsync()));
+
+        Root.Child("outbox").Subtract(7);
+        JsonNode report = await ReportAsync();
+
+        Assert.True(HasOutbox(report));
+        Assert.Empty(report["current"]!["nodes"]!["items"]!.AsArray());
+
+        static bool HasOutbox(JsonNode report) =>
+            report["history"]!
+                .AsArray()
+                .Any(sample => sample!["nodes"]!["items"]!.ToJsonString() == """[{"name":"outbox","totalBytes":7}]""");
+    }
+
+    [Fact]
     public async Task DeepestTree_WithTheLargestNumbers_IsServed()
     {
         await StartAsync();

@@ -31,14 +31,21 @@ internal sealed record StallRow(string[] Path, double AgeSeconds, int WaitingReq
 
 internal sealed record EvictionTotals(long Count, long Bytes);
 
-internal sealed record MemorySample(DateTimeOffset Time, long HeapBytes, long UsedBytes, MemoryTraceStatistics Trace)
+internal sealed record MemorySample(
+    DateTimeOffset Time,
+    long HeapBytes,
+    long UsedBytes,
+    MemoryTraceStatistics Trace,
+    NodeSizes Nodes
+)
 {
     public static MemorySample Now(MemoryTrace root, MemoryPressure pressure) =>
         new(
             DateTimeOffset.UtcNow,
             new GarbageCollectorMemoryUsage().Read().UsedBytes,
             pressure.UsedBytes,
-            root.GetStatistics()
+            root.GetStatistics(),
+            NodeSizes.Of(root)
         );
 }
 

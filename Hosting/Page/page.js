@@ -5,7 +5,8 @@
  * @typedef {{ parts: Record<string, number>, addedBytes: number, reservedBytes: number, rentedBytes: number,
  *   totalBytes: number, hits: number, misses: number, waitingRequests: number, refusedRequests: number,
  *   canceledRequests: number, measuredBytes?: number, isIncomplete?: boolean }} Statistics
- * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics }} Sample
+ * @typedef {{ items: { name: string, totalBytes: number }[], otherBytes: number }} NodeSizes
+ * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics, nodes: NodeSizes }} Sample
  * @typedef {{ name: string, totalBytes: number, limitBytes: number | null, own: Statistics, children: TreeNode[],
  *   omittedChildren: number, omittedBytes: number, isIncomplete?: boolean }} TreeNode
  * @typedef {{ filePath: string, lineNumber: number, bytes: number, ageSeconds: number }} Place
@@ -28,6 +29,11 @@
 
 /** @typedef {Node | string} Content */
 
+/**
+ * One area of a chart, with its bytes in each sample. The name may be the user's, so only the style is a CSS class.
+ * @typedef {{ name: string, style: string, bytes: number[] }} Series
+ */
+
 /** @type {Record<string, string>} */
 const meanings = {
     resident: "Payload that only a cache holds",
@@ -42,6 +48,14 @@ const meanings = {
     measured: "Gauges and watched fields, at their last reading",
 };
 const parts = Object.keys(meanings);
+
+const nodeStyles = ["node1", "node2", "node3", "node4", "node5", "node6", "node7", "node8"];
+
+/**
+ * The style of each child of the root that is in the chart. The tree has the same colors.
+ * @type {Map<string, string>}
+ */
+const chartedNodes = new Map();
 
 /** @type {Record<string, string>} */
 const sources = { GarbageCollector: "Measured heap", Process: "Working set", Cgroup: "Container", Custom: "Measured usage" };
@@ -103,28 +117,42 @@ const small = (text) => element("small", {}, text);
 /** @type {(left: Content, right: Content) => Element} */
 const row = (left, right) => element("div", { class: "row" }, element("span", {}, left), element("span", {}, right));
 
-/** @type {(items: [name: string, bytes: number][]) => Element} */
-function legend(items) {
-    const keys = items.map(([name, bytes]) =>
-        element("span", { title: meanings[name] ?? "" }, element("i", { class: name }), `${name} ${size(bytes)}`),
+/**
+ * A panel appears when the program first uses it. It then stays, so that the page does not jump.
+ * @type {(id: string, isUsed: boolean) => void}
+ */
+function reveal(id, isUsed) {
+    if (isUsed) byId(id).closest("section")?.removeAttribute("hidden");
+}
+
+/** @type {(series: Series[], limit: number | null) => Element} */
+function legend(series, limit) {
+    const limits = limit === null ? [] : [{ name: "limit", style: "limit", bytes: [limit] }];
+    const keys = [...series, ...limits].map(({ name, style, bytes }) =>
+        element(
+            "span",
+            { title: meanings[style] ?? "" },
+            element("i", { class: style }),
+            `${name} ${size(bytes[bytes.length - 1])}`,
+        ),
     );
     return element("div", { class: "legend" }, ...keys);
 }
 
 /**
  * Draws each area from zero. Later areas cover earlier ones.
- * @type {(samples: Sample[], areas: [name: string, bytes: number[]][], limit: number | null) => Element[]}
+ * @type {(samples: Sample[], areas: Series[], limit: number | null) => Element[]}
  */
 function chart(samples, areas, limit) {
     const times = samples.map((sample) => Date.parse(sample.time));
     const duration = times[times.length - 1] - times[0] || 1;
-    const highest = Math.max(1, ...areas.flatMap(([, bytes]) => bytes));
+    const highest = Math.max(0, ...areas.flatMap(({ bytes }) => bytes));
     // A distant limit would flatten the areas.
     const shownLimit = limit && limit <= 4 * highest ? limit : 0;
-    const top = 1.1 * Math.max(highest, shownLimit);
-    const shapes = areas.map(([name, bytes]) => {
+    const top = 1.1 * Math.max(1, highest, shownLimit);
+    const shapes = areas.map(({ style, bytes }) => {
         const points = bytes.map((value, at) => `${(times[at] - times[0]) / duration},${1 - value / top}`);
-        return element("polygon", { class: name, points: `0,1 ${points.join(" ")} 1,1` });
+        return element("polygon", { class: style, points: `0,1 ${points.join(" ")} 1,1` });
     });
     const y = 1 - shownLimit / top;
     if (shownLimit) shapes.push(element("line", { class: "limit", x1: 0, x2: 1, y1: y, y2: y }));
@@ -140,19 +168,55 @@ function chart(samples, areas, limit) {
     ];
 }
 
-/** @type {(limit: number | null) => [string, number][]} */
-const limitKey = (limit) => (limit === null ? [] : [["limit", limit]]);
-
-/** @type {(report: MemoryReport) => void} */
-function showParts({ history, current, traceLimitBytes }) {
-    const samples = [...history, current];
-    /** @type {[string, number[]][]} */
+/** @type {(samples: Sample[], series: Series[], limit: number | null) => Element[]} */
+function stackedChart(samples, series, limit) {
+    /** @type {Series[]} */
     const stack = [];
-    for (const part of parts)
-        stack.unshift([part, samples.map(({ trace }, at) => bytesOf(trace, part) + (stack[0]?.[1][at] ?? 0))]);
-    /** @type {[string, number][]} */
-    const keys = parts.map((part) => [part, bytesOf(current.trace, part)]);
-    fill("parts", [...chart(samples, stack, traceLimitBytes), legend([...keys, ...limitKey(traceLimitBytes)])]);
+    for (const one of series)
+        stack.unshift({ ...one, bytes: one.bytes.map((bytes, at) => bytes + (stack[0]?.bytes[at] ?? 0)) });
+    return [...chart(samples, stack, limit), legend(series, limit)];
+}
+
+/**
+ * Gives a style to each name. A node keeps its style for as long as it is in the chart.
+ * @type {(names: string[]) => void}
+ */
+function assignStyles(names) {
+    for (const name of chartedNodes.keys()) if (!names.includes(name)) chartedNodes.delete(name);
+    const free = nodeStyles.filter((style) => ![...chartedNodes.values()].includes(style));
+    names.filter((name) => !chartedNodes.has(name)).forEach((name, at) => chartedNodes.set(name, free[at]));
+}
+
+/** @type {(name: string) => string} */
+const styleOf = (name) => chartedNodes.get(name) ?? "other";
+
+/**
+ * Charts the children with the highest peaks, so that one stays visible after it has been emptied.
+ * @type {(report: MemoryReport) => void}
+ */
+function showNodes({ name: rootName, history, current, traceLimitBytes }) {
+    const samples = [...history, current];
+    const sizes = samples.flatMap(({ nodes }) => nodes.items).sort((a, b) => b.totalBytes - a.totalBytes);
+    const names = [...new Set(sizes.map(({ name }) => name))].slice(0, nodeStyles.length);
+    assignStyles(names);
+    const series = names.map((name) => ({
+        name,
+        style: styleOf(name),
+        bytes: samples.map(({ nodes }) => nodes.items.find((node) => node.name === name)?.totalBytes ?? 0),
+    }));
+    const rest = samples.map(({ nodes }) =>
+        nodes.items.reduce((sum, node) => sum + (chartedNodes.has(node.name) ? 0 : node.totalBytes), nodes.otherBytes),
+    );
+    if (rest.some(Boolean)) series.push({ name: names.length ? "other" : rootName, style: "other", bytes: rest });
+    fill("nodes", stackedChart(samples, series, traceLimitBytes));
+}
+
+/** @type {(report: MemoryReport, usedParts: string[]) => void} */
+function showParts({ history, current, traceLimitBytes }, usedParts) {
+    const samples = [...history, current];
+    const series = usedParts.map((name) => ({ name, style: name, bytes: samples.map(({ trace }) => bytesOf(trace, name)) }));
+    fill("parts", stackedChart(samples, series, traceLimitBytes));
+    reveal("parts", usedParts.length > 1);
 }
 
 /**
@@ -162,19 +226,16 @@ function showParts({ history, current, traceLimitBytes }) {
 function showProcess({ history, current, source, limitBytes }) {
     const samples = [...history, current];
     const measured = sources[source];
-    /** @type {[string, number[]][]} */
     const totals = [
-        ["heap", samples.map((sample) => sample.heapBytes)],
-        ["trace", samples.map((sample) => sample.trace.totalBytes)],
+        { name: "heap", style: "heap", bytes: samples.map((sample) => sample.heapBytes) },
+        { name: "trace", style: "trace", bytes: samples.map((sample) => sample.trace.totalBytes) },
     ];
-    if (measured) totals.unshift(["usage", samples.map((sample) => sample.usedBytes)]);
+    if (measured) totals.unshift({ name: "usage", style: "usage", bytes: samples.map((sample) => sample.usedBytes) });
     const limit = measured ? limitBytes : null;
-    /** @type {[string, number][]} */
-    const keys = totals.map(([name, bytes]) => [name, bytes[bytes.length - 1]]);
     byId("heap-title").textContent = measured ? `${measured}, heap and trace` : "Trace and managed heap";
     fill("heap", [
         ...chart(samples, totals, limit),
-        legend([...keys, ...limitKey(limit)]),
+        legend(totals, limit),
         small("The heap includes garbage and objects that the trace does not count."),
     ]);
 }
@@ -183,50 +244,65 @@ function showProcess({ history, current, source, limitBytes }) {
 const figure = (name, value, note, style = "") =>
     element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
 
-/** @type {(report: MemoryReport) => void} */
-function showFigures({ current, source, limitBytes, traceLimitBytes, level, isStalled, measures: [deciding], evictions }) {
+/** @type {(report: MemoryReport, hasRequests: boolean) => void} */
+function showFigures(report, hasRequests) {
+    const { current, source, limitBytes, traceLimitBytes, level, isStalled, measures, evictions, caches } = report;
     const { trace, heapBytes, usedBytes } = current;
     /** @type {(limit: number | null) => string} */
     const of = (limit) => (limit === null ? "without a limit" : `of ${size(limit)}`);
     const lookups = trace.hits + trace.misses;
     const measured = sources[source];
-    fill("figures", [
+    const [deciding] = measures;
+    const figures = [
         figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
-        ...(measured ? [figure(measured, size(usedBytes), of(limitBytes))] : []),
-        figure(
-            "Pressure",
-            level === "NearHigh" ? "Near high" : level,
-            deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
-            level,
-        ),
-        figure(
-            "Waiting requests",
-            trace.waitingRequests.toLocaleString("en"),
-            `${trace.refusedRequests.toLocaleString("en")} refused, ${trace.canceledRequests.toLocaleString("en")} canceled`,
-            isStalled ? "High" : "",
-        ),
-        figure("Evictions", evictions.count.toLocaleString("en"), `${size(evictions.bytes)} freed`),
+        measured !== undefined && figure(measured, size(usedBytes), of(limitBytes)),
         figure("Managed heap", size(heapBytes), "with garbage"),
-        figure(
-            "Cache hit rate",
-            lookups ? `${((100 * trace.hits) / lookups).toFixed(1)}%` : "–",
-            count(lookups, "lookup", "lookups"),
-        ),
-    ]);
+        (limitBytes !== null || traceLimitBytes !== null || level !== "Normal") &&
+            figure(
+                "Pressure",
+                level === "NearHigh" ? "Near high" : level,
+                deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
+                level,
+            ),
+        hasRequests &&
+            figure(
+                "Waiting requests",
+                trace.waitingRequests.toLocaleString("en"),
+                `${trace.refusedRequests.toLocaleString("en")} refused, ${trace.canceledRequests.toLocaleString("en")} canceled`,
+                isStalled ? "High" : "",
+            ),
+        (evictions.count > 0 || caches.some((cache) => cache.isRegistered)) &&
+            figure("Evictions", evictions.count.toLocaleString("en"), `${size(evictions.bytes)} freed`),
+        lookups > 0 &&
+            figure("Cache hit rate", `${((100 * trace.hits) / lookups).toFixed(1)}%`, count(lookups, "lookup", "lookups")),
+    ];
+    fill("figures", figures.filter((shown) => shown !== false));
     byId("stall").hidden = !isStalled;
 }
 
-/** @type {(node: TreeNode, path: string[], fullBytes: number) => Element} */
-function treeItem(node, path, fullBytes) {
-    const own = parts.map((name) => ({ name, bytes: bytesOf(node.own, name) })).filter(({ bytes }) => bytes > 0);
-    const segments = [...own, { name: "children", bytes: node.totalBytes - node.own.totalBytes }].map(
-        ({ name, bytes }) => {
-            const segment = element("span", { class: name, title: `${name} ${size(bytes)}` });
-            segment.style.width = `${(100 * bytes) / fullBytes}%`;
-            return segment;
-        },
-    );
-    const children = node.children.map((child) => treeItem(child, [...path, child.name], fullBytes));
+/**
+ * A bar has the color of the root's child that the node is in. The root's bar has all those colors.
+ * @type {(node: TreeNode, path: string[], fullBytes: number) => Element}
+ */
+function bar(node, path, fullBytes) {
+    const shares = path.length
+        ? [{ style: styleOf(path[0]), bytes: node.totalBytes }]
+        : [
+              ...node.children.map((child) => ({ style: styleOf(child.name), bytes: child.totalBytes })),
+              { style: "other", bytes: node.own.totalBytes + node.omittedBytes },
+          ];
+    const segments = shares.map(({ style, bytes }) => {
+        const segment = element("span", { class: style });
+        segment.style.width = `${(100 * bytes) / fullBytes}%`;
+        return segment;
+    });
+    return element("div", { class: "bar" }, ...segments);
+}
+
+/** @type {(node: TreeNode, path: string[], fullBytes: number, namedParts: string[]) => Element} */
+function treeItem(node, path, fullBytes, namedParts) {
+    const own = namedParts.map((name) => ({ name, bytes: bytesOf(node.own, name) })).filter(({ bytes }) => bytes > 0);
+    const children = node.children.map((child) => treeItem(child, [...path, child.name], fullBytes, namedParts));
     if (node.omittedChildren)
         children.push(
             element("li", {}, row(count(node.omittedChildren, "more node", "more nodes"), size(node.omittedBytes))),
@@ -238,7 +314,7 @@ function treeItem(node, path, fullBytes) {
             link(path, node.name),
             size(node.totalBytes) + (node.limitBytes === null ? "" : ` of ${size(node.limitBytes)}`),
         ),
-        element("div", { class: "bar" }, ...segments),
+        bar(node, path, fullBytes),
         small(own.map(({ name, bytes }) => `${name} ${size(bytes)}`).join(", ")),
         node.isIncomplete ? element("div", { class: "High" }, "Incomplete: a gauge or watched field was not read in full") : "",
         element("ul", {}, ...children),
@@ -318,10 +394,17 @@ function cacheItem(cache, node) {
 /** @type {(report: MemoryReport, path: string[]) => void} */
 function show(report, path) {
     document.title = byId("title").textContent = `Memory of ${report.name}`;
-    showFigures(report);
-    showParts(report);
+    const traces = [...report.history, report.current].map(({ trace }) => trace);
+    const usedParts = parts.filter((part) => traces.some((trace) => bytesOf(trace, part) > 0));
+    const hasRequests = traces.some(
+        (trace) => trace.reservedBytes + trace.waitingRequests + trace.refusedRequests + trace.canceledRequests > 0,
+    );
+    showFigures(report, hasRequests);
+    showNodes(report);
+    showParts(report, usedParts);
     showProcess(report);
-    fill("tree", [treeItem(report.tree, path, report.tree.totalBytes || 1)]);
+    // The name of the only part would say the same at each node.
+    fill("tree", [treeItem(report.tree, path, report.tree.totalBytes || 1, usedParts.length > 1 ? usedParts : [])]);
     /** @type {(path: string[]) => Element} */
     const nodeLink = (path) => link(path, path.join(" › ") || report.name);
     fill("stall", report.stalls.map((stall) => stallItem(stall, nodeLink(stall.path))));
@@ -334,6 +417,13 @@ function show(report, path) {
         rented: holderItems(report.rented, "buffer", nodeLink),
     };
     for (const [id, items] of Object.entries(lists)) fill(id, items.length ? items : [element("li", {}, "None")]);
+    reveal("caches", lists.caches.length > 0);
+    // If all are children of the selected node, the tree has them in the same order.
+    reveal("largest", report.largest.some((node) => node.path.length > path.length + 1));
+    reveal("copies", lists.copies.length > 0 || usedParts.includes("copies"));
+    reveal("waiting", lists.waiting.length > 0 || traces.some((trace) => trace.waitingRequests > 0));
+    reveal("reservations", lists.reservations.length > 0 || usedParts.includes("reserved"));
+    reveal("rented", lists.rented.length > 0 || usedParts.includes("rented"));
 }
 
 async function refresh() {
@@ -365,5 +455,10 @@ async function poll() {
     setTimeout(poll, Math.min(10_000, Math.max(1000, 20 * (performance.now() - start))));
 }
 
-addEventListener("hashchange", refresh);
+addEventListener("hashchange", async () => {
+    await refresh();
+    // The link may be in a list far below the tree.
+    byId("tree").scrollTop = 0;
+    byId("path").scrollIntoView({ block: "nearest" });
+});
 poll();
