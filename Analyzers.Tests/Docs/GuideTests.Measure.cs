@@ -3,10 +3,11 @@ using System.Text.Json.Nodes;
 
 namespace MemTrace.Analyzers.Tests.Docs;
 
-/// <content>The guide's shortcut: measure the server, and watch what is large.</content>
+/// <content>Measures the server, and watches what is large.</content>
 public sealed partial class GuideTests
 {
-    private const string Measuring = "Measure the heap";
+    private const string Measuring = "3. Measure the heap";
+    private const string Fixing = "4. Fix what is large";
     private const long TileBytes = 256 * 256 * 4;
 
     /// <summary>The collector's own figure is the truth, and only the server can ask for it.</summary>
@@ -20,29 +21,6 @@ public sealed partial class GuideTests
         });
         app.Run();
         """;
-
-    [Fact]
-    public async Task Measure_FindsTheThreeFields_AndItsFixPutsTheHeapIntoTheTrace()
-    {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
-        Folder = "MeasuredServer";
-        CopyExample();
-        Write("Server/Program.cs", Read("Server/Program.cs").Replace("app.Run();", Probes));
-        await RunAsync(0, Block("Set up the solution"));
-        await RunAsync(0, "dotnet build --no-restore");
-
-        await ServeAsync(MeasureAsync);
-        await RunAsync(0, Block(Measuring, 3).Trim() + " --no-restore");
-        await RunAsync(0, Gate);
-
-        await ServeAsync(async client =>
-        {
-            await client.CurlAsync(Block(Measuring, 1));
-            var (live, trace) = (await NumberAsync(client, "/live"), await NumberAsync(client, "/trace"));
-            TestContext.Current.TestOutputHelper!.WriteLine($"The trace has {trace} of {live} live bytes.");
-            Assert.InRange(trace, live * 0.85, live * 1.15);
-        });
-    }
 
     private async Task MeasureAsync(TileClient client)
     {
@@ -74,6 +52,28 @@ public sealed partial class GuideTests
         }
 
         Assert.Empty(Directory.GetFiles(tool.PathOf("tmp"), "*.dmp", SearchOption.AllDirectories));
+    }
+
+    private async Task FixWhatIsLargeAsync()
+    {
+        string[] files = ["Server/Mirror.cs", "Server/History.cs", "Tiles/TileCache.cs"];
+
+        await RunAsync(0, Block(Fixing).Trim() + " --no-restore");
+
+        Assert.Equal(
+            Block(Fixing, 1).TrimEnd().Split('\n'),
+            files
+                .SelectMany(file => Read(file).Split('\n', StringSplitOptions.TrimEntries))
+                .Where(line => line.StartsWith("MemoryTrace.", StringComparison.Ordinal))
+        );
+        await RunAndCompareAsync(Fixing, command: 2);
+    }
+
+    private static async Task CompareTraceWithHeapAsync(TileClient client)
+    {
+        var (live, trace) = (await NumberAsync(client, "/live"), await NumberAsync(client, "/trace"));
+        TestContext.Current.TestOutputHelper!.WriteLine($"The trace has {trace} of {live} live bytes.");
+        Assert.InRange(trace, live * 0.85, live * 1.15);
     }
 
     private static async Task<long> NumberAsync(TileClient client, string path) =>

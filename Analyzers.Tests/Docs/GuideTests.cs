@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Tests.Docs;
 public sealed partial class GuideTests(InstalledTool tool)
 {
     private const string Guide = "docs/guide.md";
+    private const string Installing = "1. Install";
+    private const string Accepting = "Accept today's warnings";
+    private const string Counting = "Count the new holder";
 
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
 
@@ -20,10 +23,10 @@ public sealed partial class GuideTests(InstalledTool tool)
     public void ReadmeAndWorkflow_HaveTheGuidesCommands()
     {
         var readme = CodeBlock.Under("README.md", "Check your solution");
-        string[] steps = ["Set up the solution", "Accept the rest for now", "Run the gate"];
+        string[] steps = ["Set up the solution", Accepting, "Run the gate"];
 
         // ReadmeInstall runs this block.
-        Assert.Equal(Block("Install"), readme[0]);
+        Assert.Equal(Block(Installing), readme[0]);
         Assert.Equal(
             steps.Select(step => Block(step).Trim()),
             readme[1].Trim().Split('\n').Select(line => line.Split('#')[0].Trim())
@@ -34,17 +37,36 @@ public sealed partial class GuideTests(InstalledTool tool)
     [Fact]
     public async Task Guide_LeadsToAFailingGateAndAVisibleTotal()
     {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
         CopyExample();
-        await AdoptAsync();
-        await AnswerWarningsAsync();
+        Write("Server/Program.cs", Read("Server/Program.cs").Replace("app.Run();", Probes));
+        await SetUpGateAsync();
+        await ServeAsync(MeasureAsync);
+        await FixWhatIsLargeAsync();
         await AddPageAsync();
         await RunAsync(0, Gate);
         await ServeAsync(SeeTotalAndLimitAsync);
     }
 
+    /// <summary>The copy has no baseline, so <c>History</c> has its warning.</summary>
+    [Fact]
+    public async Task OtherAnswers_WatchOneHolder_AndAcceptAnother()
+    {
+        Folder = "AnsweredServer";
+        CopyExample();
+        await RunAsync(0, Block("Set up the solution"));
+        Write("Server/Overview.cs", Block("Accept it"));
+
+        var output = await RunAsync(0, Block("Watch it").Trim() + " --no-restore");
+
+        Assert.Contains("2 warnings before, 0 left.", output);
+        Assert.Contains(".Watch(this, static self => self._seen)", Read("Server/History.cs"));
+        Assert.Equal(Block("Accept it"), Read("Server/Overview.cs"));
+    }
+
     private void CopyExample()
     {
-        var example = Path.Combine(Repository.Folder, Block("Install", 1).Split(' ')[2]);
+        var example = Path.Combine(Repository.Folder, Block(Installing, 1).Split(' ')[2]);
         foreach (var file in Directory.GetFiles(example, "*", SearchOption.AllDirectories))
         {
             var path = Path.GetRelativePath(example, file);
@@ -53,33 +75,25 @@ public sealed partial class GuideTests(InstalledTool tool)
         }
     }
 
-    private async Task AdoptAsync()
+    private async Task SetUpGateAsync()
     {
         var advice = await RunAsync(0, Block("Set up the solution"));
-        Assert.Matches($"(?s)memtrace map.*memtrace fix.*--write-baseline.*{Gate}", advice);
+        Assert.Matches($"(?s)memtrace map.*--write-baseline.*{Gate}.*memtrace measure", advice);
         Assert.Contains(Block("Name the cache"), Read("Tiles/MemTrace.Annotations.txt"));
 
-        await RunAndCompareAsync(0, "Map the holders");
-        await RunAndCompareAsync(1, "Fix what is safe");
-        await RunAndCompareAsync(0, "Accept the rest for now");
+        await RunAndCompareAsync("Map the holders");
+        await RunAndCompareAsync(Accepting);
 
-        // The planted queue is the only error, so the baseline accepts the old holder.
+        // The planted queue is the only error, so the baseline accepts the old holders.
         Write("Server/Prefetcher.cs", Block("Run the gate", 1));
         var errors = (await RunAsync(1, Gate))
             .Split('\n')
             .Where(line => line.Contains(": error ", StringComparison.Ordinal));
         Assert.Contains(Block("Run the gate", 2).Trim(), Assert.Single(errors.Distinct()));
-    }
 
-    private async Task AnswerWarningsAsync()
-    {
-        Assert.All(Hunks("Count it"), hunk => Assert.Contains(hunk.After, Read("Server/Mirror.cs")));
-
-        await RunAsync(0, Block("Watch it"));
-        Assert.Contains(Block("Watch it", 1), Read("Server/History.cs"));
-        Assert.All(Block("Watch it", 2).Split('\n'), line => Assert.Contains(line, Read("Tiles/TileCache.cs")));
-
-        Write("Server/Overview.cs", Block("Accept it"));
+        await RunAndCompareAsync(Counting);
+        Assert.All(Hunks(Counting), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
+        await RunAsync(0, Gate);
     }
 
     private async Task AddPageAsync()
@@ -96,6 +110,7 @@ public sealed partial class GuideTests(InstalledTool tool)
             await client.MebibytesByNodeAsync() is { Count: 3 } nodes
             && nodes.All(node => guide.Contains($"| `{node.Key}` | {node.Value} |", StringComparison.Ordinal))
         );
+        await CompareTraceWithHeapAsync(client);
 
         await UntilAsync(async () => (await client.CurlAsync(Block("Reach the limit"))).Contains(503));
 
@@ -143,10 +158,10 @@ public sealed partial class GuideTests(InstalledTool tool)
     }
 
     /// <summary>Progress goes to another stream, so its lines can come between those that the guide quotes.</summary>
-    private async Task RunAndCompareAsync(int exitCode, string heading)
+    private async Task RunAndCompareAsync(string heading, int command = 0)
     {
-        var quoted = Block(heading, 1).TrimEnd().Split('\n');
-        var output = await RunAsync(exitCode, Block(heading).Trim() + " --no-restore");
+        var quoted = Block(heading, command + 1).TrimEnd().Split('\n');
+        var output = await RunAsync(0, Block(heading, command).Trim() + " --no-restore");
         Assert.Equal(quoted, output.Split(Environment.NewLine).Intersect(quoted));
     }
 

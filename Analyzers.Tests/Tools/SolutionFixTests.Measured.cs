@@ -272,12 +272,13 @@ public sealed partial class SolutionFixTests
     }
 
     [Theory]
-    [InlineData("Ended?.Invoke(this);", true)]
-    [InlineData("s_pool.Push(this);", true)]
-    [InlineData("if (--Users == 0) _items.Clear();", true)]
-    [InlineData("Users = 0;", false)]
-    public async Task MeasuredWatch_EndsInDispose_UnlessTheObjectMayLiveOn(string disposal, bool livesOn)
+    [InlineData("Ended?.Invoke(this);", "Ended?.Invoke(this)")]
+    [InlineData("s_pool.Push(this);", "s_pool.Push(this)")]
+    [InlineData("if (--Users == 0) _items.Clear();", "--Users")]
+    [InlineData("Users = 0;", null)]
+    public async Task MeasuredWatch_EndsInDispose_UnlessTheObjectMayLiveOn(string disposal, string? signOfReuse)
     {
+        var livesOn = signOfReuse is not null;
         var jobs = $$"""
             public sealed class Jobs : IDisposable
             {
@@ -303,7 +304,8 @@ public sealed partial class SolutionFixTests
         var result = await FixAsync(measurements: [Measurement((50, "Jobs._items"))]);
 
         Assert.Equal(0, result.ExitCode);
-        Assert.Equal(livesOn, ReportOf(result).Contains("'Jobs._items' ends only when its object is collected"));
+        var note = Regex.Match(ReportOf(result), "'Jobs._items' ends only when .*, as '(.*)' suggests");
+        Assert.Equal(signOfReuse, note.Success ? note.Groups[1].Value : null);
         var program = await FixWorkspace.CreateAsync([$"{Assert.Single(result.Files).After}"]);
         var (type, trace) = ((await program.LoadAsync()).GetType("Jobs")!, new MemoryTrace("test"));
         using var owner = (IDisposable)Activator.CreateInstance(type, trace)!;
@@ -318,6 +320,12 @@ public sealed partial class SolutionFixTests
             return trace.TotalBytes / 1_000_000;
         }
     }
+
+    [Theory]
+    [InlineData("F:Shop.Cache`2._pages", "Cache._pages")]
+    [InlineData("P:Cache.Pages", "Cache.Pages")]
+    public void Notes_NameAFieldAsTheTraceDoes(string id, string name) =>
+        Assert.Equal(name, new WatchedField(id, "Cache.cs").Name);
 
     [Fact]
     public async Task CacheThatMayLiveOnAfterDispose_GetsNoGauge_AndAWatchOnlyWithAMeasurement()

@@ -17,7 +17,7 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
     /// <summary>Why the object may be used again after <c>Dispose</c>, as a clause. Null if nothing shows that.</summary>
     public string? SignOfReuse =>
         Steps.Find(step => CountsDown(step) || GivesObjectAway(step)) is { Syntax: var code }
-            ? $"a '{type.Name}' may live on after 'Dispose', as '{OneLine.Of(code.FirstAncestorOrSelf<ArgumentListSyntax>()?.Parent ?? code)}' suggests"
+            ? $"a '{type.Name}' may live on after 'Dispose', as '{OneLine.Of(CallAround(code) ?? code)}' suggests"
             : null;
 
     /// <summary>Why no count may end in <c>Dispose</c>, or null.</summary>
@@ -54,6 +54,12 @@ internal sealed class Disposals(AnalyzedDocument source, INamedTypeSymbol type)
             .ToList();
         return reads is [_, ..] && reads.TrueForAll(read => read is IParameterSymbol || IsWrittenOnlyHere(read));
     }
+
+    /// <summary>The call that has the code as an argument, with its receiver also after <c>?.</c>.</summary>
+    private static SyntaxNode? CallAround(SyntaxNode code) =>
+        code.FirstAncestorOrSelf<ArgumentListSyntax>()?.Parent is { } call
+            ? call.Ancestors().TakeWhile(outer => outer is ConditionalAccessExpressionSyntax).LastOrDefault() ?? call
+            : null;
 
     private static ISymbol? VariableOf(IOperation step) =>
         step switch

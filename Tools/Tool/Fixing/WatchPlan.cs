@@ -63,8 +63,8 @@ internal sealed record WatchedField(string Id, string Path)
 {
     public WatchKind Kind { get; init; } = WatchKind.Holder;
 
-    /// <summary>With its namespace and class.</summary>
-    public string Name => Id.Split(':')[^1];
+    /// <summary>With its class, as the trace names it. An id such as <c>F:Shop.Cache`1._pages</c> gives <c>Cache._pages</c>.</summary>
+    public string Name => string.Join('.', Id.Split(':', '.').TakeLast(2).Select(part => part.Split('`')[0]));
 
     public static WatchedField Of(ISymbol field) =>
         new(field.GetDocumentationCommentId() ?? field.Name, field.Locations[0].SourceTree!.FilePath);

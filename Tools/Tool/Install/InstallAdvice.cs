@@ -40,12 +40,14 @@ internal static class InstallAdvice
         [
             .. InitAdvice.Steps([
                 ($"map{code}", "See where the cached bytes end up."),
-                ($"fix{code}", "Count them."),
-                ($"check{code} --write-baseline", "Accept the other warnings for now."),
+                ($"check{code} --write-baseline", "Accept today's warnings."),
             ]),
             "",
             "Then commit all new and changed files. This build of your solution fails on each new warning:",
             $"  {Gate}",
+            "",
+            "To see which fields are large, start your program and run:",
+            $"  memtrace measure{code} --name PROGRAM",
         ];
     }
 
