@@ -39,6 +39,43 @@ public sealed class ExplainCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Starts_with_the_findings_of_the_method() =>
+        Assert.Equal(
+            "Answer:\n  This method has 1 finding: MT1002 at line 5.",
+            (await Explain(Source, "Read", exitCode: 0)).Split("\n\n")[1]
+        );
+
+    [Fact]
+    public async Task Starts_with_the_holders_that_get_bytes_through_each_method()
+    {
+        const string Mirror = """
+            public interface ITiles { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
+            public sealed class Mirror(ITiles tiles)
+            {
+                private readonly Queue<byte[]> _outbox = [];
+                public void Add(int id) => _outbox.Enqueue(tiles.Get(id).ToArray());
+                public void Add() { }
+            }
+            """;
+
+        var sections = (await Explain(Mirror, "Add", exitCode: 0)).Split("\n\n");
+
+        Assert.Equal(
+            """
+            Answer:
+              This method has no finding of its own.
+              'Mirror._outbox' gets cached bytes through it. That store is uncounted: nothing counts them.
+            """,
+            sections[1]
+        );
+        Assert.StartsWith("Holders:\n  'Mirror._outbox': uncounted\n", sections[2]);
+        Assert.Equal(
+            "Answer:\n  This method has no finding of its own.",
+            sections.Last(section => section.StartsWith("Answer:", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
     public async Task Prints_how_calls_are_treated_and_which_rule_has_withdrawn_a_verdict()
     {
         const string Helper = """

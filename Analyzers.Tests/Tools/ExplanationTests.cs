@@ -43,7 +43,10 @@ public sealed class ExplanationTests
             var expected = findings
                 .Where(finding => declaration.Span.Contains(finding.Location.SourceSpan))
                 .Select(finding => $"line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}: {finding.Id}");
-            var section = Explain(project, declaration, method).Split("\n\n")[1];
+            var section = Explain(project, declaration, method)
+                .Split("\n\n")
+                .SingleOrDefault(text => text.StartsWith("Findings:", StringComparison.Ordinal))
+                ?? "";
             Assert.Equal(
                 expected.ToHashSet(),
                 [.. Regex.Matches(section, @"line \d+: MT\d+").Select(match => match.Value)]
@@ -66,7 +69,7 @@ public sealed class ExplanationTests
             """
         );
 
-        Assert.Contains("None in this method.", text, StringComparison.Ordinal);
+        Assert.Contains("This method has no finding of its own.", text, StringComparison.Ordinal);
         Assert.Matches(@"the state of its holder covers it:\s+line 5: MT1007", text);
     }
 
@@ -151,7 +154,7 @@ public sealed class ExplanationTests
     private static string Explain(LoadedProject project, SyntaxNode declaration, IMethodSymbol method)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        Explanation.Write(project, declaration, method, isBrief: true, output);
+        Explanation.Of(project, declaration, method, isBrief: true).Write(new([]), output);
         return output.ToString();
     }
 }

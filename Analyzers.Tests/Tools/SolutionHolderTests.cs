@@ -144,7 +144,7 @@ public sealed class SolutionHolderTests : IDisposable
     public void Explain_NamesTheExcuse(string sent, string excuse) =>
         Assert.Contains(
             excuse,
-            CheckedSources.TextOf(output => HolderSection.Write(Siblings(sent), "Sink._last", [], output))
+            CheckedSources.TextOf(output => HolderSection.Of(Siblings(sent)).WriteNamed("Sink._last", output))
         );
 
     [Fact]
@@ -158,7 +158,7 @@ public sealed class SolutionHolderTests : IDisposable
                   Feature.cs:1: they are passed to 'ISink.Take'
                   Adapter.cs:1: they are stored in '_last'
             """,
-            CheckedSources.TextOf(output => HolderSection.Write(Siblings(), "Sink._last", [], output)).TrimEnd()
+            CheckedSources.TextOf(output => HolderSection.Of(Siblings()).WriteNamed("Sink._last", output)).TrimEnd()
         );
 
     [Theory]

@@ -59,7 +59,7 @@ internal sealed class CopySections(ExplainedMember member)
 
     private IEnumerable<string> WithoutCopies()
     {
-        yield return "The method has no copies to answer for. One would come from [TracksMemory], [LendsMemory] or [OwnsMemory].";
+        yield return "The method has no copies whose paths are checked. Those come from [TracksMemory], [LendsMemory] or [OwnsMemory].";
         if (member.Method.Parameters.Length > 0)
             yield return $"What it does with a parameter without an attribute is checked in its callers: {member.CallerNames}.";
         if (!member.Group.Context.Contracts.ChecksPools)

@@ -6,7 +6,7 @@ namespace MemTrace.Tool.Explain;
 /// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 internal static class ExplainCommand
 {
-    public const string Description = "Explains why a method or a holder has a finding, or why it has none.";
+    public const string Description = "Explains why a method or a field has a finding, or why it has none.";
     private const int MaxSuggestions = 20;
 
     /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
@@ -37,32 +37,46 @@ internal static class ExplainCommand
         var others = new List<IMethodSymbol>();
 
         // A member is explained for the first target framework that has it.
-        var explained = new Dictionary<(string Project, string File, int Position), SyntaxNode>();
+        HashSet<(string Project, string File, int Position)> seen = [];
+        List<Explanation> explanations = [];
         List<LoadedProject> projects = [];
-        await foreach (var project in LoadAsync(path, settings, options))
+        using var costs = new StringWriter { NewLine = output.NewLine };
+        BadInputException? failedLoad = null;
+        try
+        {
+            await foreach (var project in LoadAsync(path, settings, options))
+                Explain(project);
+        }
+        catch (BadInputException failure) when (explanations.Count > 0)
+        {
+            // The method is worth its explanation, although another project does not load.
+            failedLoad = failure;
+        }
+
+        var holders = HolderSection.Of(projects);
+        var hasHolders = holders.WriteNamed(name, output);
+        explanations.ForEach(explanation => explanation.Write(holders, output));
+        output.Write(costs);
+        if (failedLoad is not null)
+            throw failedLoad;
+        if (explanations.Count == 0 && !hasHolders)
+            throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
+
+        void Explain(LoadedProject project)
         {
             projects.Add(project);
-            var before = explained.Count;
+            var before = explanations.Count;
             foreach (var (declaration, method) in NamedMembers.In(project.Compilation))
             {
                 if (!NamedMembers.Matches(method, name))
                     others.Add(method);
-                else if (
-                    explained.TryAdd(
-                        (project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart),
-                        declaration
-                    )
-                )
-                    Explanation.Write(project, declaration, method, isBrief, output);
+                else if (seen.Add((project.Path, declaration.SyntaxTree.FilePath, declaration.SpanStart)))
+                    explanations.Add(Explanation.Of(project, declaration, method, isBrief));
             }
 
-            if (showsCost && explained.Count > before)
-                AnalysisCost.Write(project, output);
+            if (showsCost && explanations.Count > before)
+                AnalysisCost.Write(project, costs);
         }
-
-        var hasHolders = HolderSection.Write(projects, name, [.. explained.Values], output);
-        if (explained.Count == 0 && !hasHolders)
-            throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
     }
 
     private static IAsyncEnumerable<LoadedProject> LoadAsync(

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Reports;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Explain;
@@ -16,7 +17,8 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
 
     private readonly VerdictReasons _reasons = new(member);
 
-    public void Write(TextWriter output)
+    /// <summary>Returns a summary of the findings, in one sentence or two.</summary>
+    public string Write(TextWriter output)
     {
         var group = member.Group;
         var verdicts = group.Verdicts.ToLookup(found => IdentityOf(GroupFindings.FindingOf(found, group)));
@@ -26,12 +28,12 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
             .OrderBy(finding => finding.Location.SourceSpan.Start)
             .ToList();
         var isHere = findings.ToLookup(finding => member.Declaration.Contains(SiteOf(finding)));
-        var related = isHere[false].Where(finding => verdicts[IdentityOf(finding)].Any(InvolvesMethod));
+        var related = isHere[false].Where(finding => verdicts[IdentityOf(finding)].Any(InvolvesMethod)).ToList();
         var hidden = verdicts
             .ExceptBy(findings.Select(IdentityOf), same => same.Key)
             .SelectMany(same => same.Where(IsOwn).Take(1));
 
-        output.WriteSection("Findings", isHere[true].SelectMany(Describe).DefaultIfEmpty("None in this method."));
+        output.WriteSection("Findings", isHere[true].SelectMany(Describe));
         output.WriteSection(
             "Findings elsewhere that involve it",
             related.SelectMany((finding, index) => index < MaxPathsElsewhere ? Describe(finding) : [Headline(finding)])
@@ -46,6 +48,10 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
                 .Rules.Withdrawn.Where(verdict => member.Declaration.Contains(verdict.Site))
                 .SelectMany(DescribeWithdrawn)
         );
+        var own = isHere[true].Any()
+            ? $"This method has {Listed([.. isHere[true]])}."
+            : "This method has no finding of its own.";
+        return related is [] ? own : $"{own} It is involved in {Listed(related)}.";
 
         // Several callers may lead to one fault. The message is that of the first one.
         List<string> Describe(Finding finding) =>
@@ -73,6 +79,13 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
                 member.Declaration.Contains(step.Site)
             )
             : verdict.Origin is { } origin && member.Runs.Any(run => run.Copies.Sources.Contains(origin.Source));
+
+    private string Listed(List<Finding> findings) =>
+        $"{Words.Count(findings.Count, "finding")}: "
+        + string.Join(
+            ", ",
+            findings.Select(finding => $"{AnalyzerRules.DiagnosticOf(finding).Id} at {member.LineOf(SiteOf(finding))}")
+        );
 
     private string Headline(Finding finding)
     {

@@ -9,39 +9,51 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Explain;
 
 /// <summary>Prints the state of a holder and the reason for it, with the chain of each store.</summary>
-internal static class HolderSection
+/// <param name="holders">Those of the whole solution.</param>
+/// <param name="failure">Why holders are missing. Null if the analysis has not failed.</param>
+internal sealed class HolderSection(IReadOnlyList<Holder> holders, string? failure = null)
 {
-    /// <summary>Prints the fields with the name, and the holders whose bytes pass the methods. Returns whether there is one.</summary>
-    public static bool Write(
-        IEnumerable<LoadedProject> projects,
-        string name,
-        IReadOnlyList<SyntaxNode> methods,
-        TextWriter output
-    )
+    private IEnumerable<string> Warning => failure is null ? [] : [$"Holders may be missing: {failure}."];
+
+    public static HolderSection Of(IEnumerable<LoadedProject> projects) =>
+        new(AllHolders.Of(SolutionHolders.Analyze([.. projects]), out var failure), failure);
+
+    /// <summary>Prints the fields with the name. Returns whether there is one.</summary>
+    public bool WriteNamed(string name, TextWriter output)
     {
-        var holders = AllHolders.Of(SolutionHolders.Analyze([.. projects]), out var failure);
-        if (failure is not null)
-            output.WriteLine($"Holders may be missing: {failure}.");
-        var lines = holders
-            .SelectMany(holder =>
-                Outline.Under(
-                    $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
-                    holder
-                        .Stores.Where(store => IsNamed(holder) || PassesMethod(store))
-                        .DistinctBy(store => store.Syntax)
-                        .SelectMany(Describe)
-                )
-            )
+        var named = holders
+            .Where(holder => holder.Kind == HolderKind.Field)
+            .Where(holder => NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name))
+            .SelectMany(holder => Describe(holder, holder.Stores))
             .ToList();
-        output.WriteSection("Holders", lines);
-        return lines.Count > 0;
-
-        bool IsNamed(Holder holder) =>
-            holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name);
-
-        bool PassesMethod(HolderStore store) =>
-            store.Steps.Any(step => methods.Any(method => method.Contains(step.Syntax)));
+        output.WriteSection("Holders", [.. named, .. Warning]);
+        return named.Count > 0;
     }
+
+    /// <summary>Prints the holders whose bytes pass the method.</summary>
+    public void WriteFor(SyntaxNode method, TextWriter output) =>
+        output.WriteSection("Holders", StoresThrough(method).SelectMany(stores => Describe(stores.Key, stores)));
+
+    /// <summary>One line for each of those holders, with the worst store.</summary>
+    public IEnumerable<string> SummaryFor(SyntaxNode method) =>
+        from stores in StoresThrough(method)
+        let worst = stores.MaxBy(store => store.Verdict.State)!.Verdict
+        select $"{HolderDiagnostic.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.";
+
+    /// <summary>The worst holders come first.</summary>
+    private IEnumerable<IGrouping<Holder, HolderStore>> StoresThrough(SyntaxNode method) =>
+        from holder in holders
+        from store in holder.Stores
+        where store.Steps.Any(step => method.Contains(step.Syntax))
+        group store by holder into stores
+        orderby stores.Max(store => store.Verdict.State) descending
+        select stores;
+
+    private static List<string> Describe(Holder holder, IEnumerable<HolderStore> stores) =>
+        Outline.Under(
+            $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
+            stores.DistinctBy(store => store.Syntax).SelectMany(Describe)
+        );
 
     private static List<string> Describe(HolderStore store) =>
         Outline.Under(
