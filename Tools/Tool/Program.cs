@@ -10,7 +10,7 @@ namespace MemTrace.Tool;
 internal static class Program
 {
     private const string Usage =
-        "Usage: memtrace map|init|check|fix|measure|explain|test [options]. Add --help to list the options.";
+        "Usage: memtrace init|check|measure|fix|map|explain|test [options]. Add --help to list the options.";
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {
@@ -25,14 +25,14 @@ internal static class Program
             "Finds cached bytes that your code keeps and never counts. It also checks byte counters and pooled buffers."
         )
         {
-            new MapCommand(terminal),
             new InitCommand(terminal),
             new CheckCommand(terminal),
-            new FixCommand(terminal),
             new MeasureCommand(terminal),
+            new FixCommand(terminal),
+            new MapCommand(terminal),
             explain,
             new TestCommand(terminal, [.. args.Skip(end + 1)]),
-            new HelpOption(),
+            new HelpOption { Action = new HelpWithExamples() },
             new VersionOption(),
         };
         return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(

@@ -7,7 +7,7 @@ using MemTrace.Tool.Reports;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace check</c></summary>
-internal sealed class CheckCommand : Command
+internal sealed class CheckCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
@@ -15,7 +15,7 @@ internal sealed class CheckCommand : Command
     private readonly SourceRootOption _sourceRoot = new();
     private readonly Option<bool> _undecided = new("--undecided")
     {
-        Description = "List the undecided copies and holders. Otherwise they are only counted.",
+        Description = "Also list the places that could not be proved right or wrong (MT5001).",
         Arity = ArgumentArity.Zero,
     };
     private readonly ChoiceOption<Format> _format = new("--format", "The format of the report.");
@@ -28,7 +28,7 @@ internal sealed class CheckCommand : Command
     };
 
     public CheckCommand(Terminal terminal)
-        : base("check", "Prints the findings of a solution, and how many places are clean, faulty and undecided.")
+        : base("check", "Prints each place where cached bytes are not counted, or are counted wrongly.")
     {
         _terminal = terminal;
         Array.ForEach<Option>(
@@ -46,6 +46,16 @@ internal sealed class CheckCommand : Command
         Sarif,
         Markdown,
     }
+
+    public string[] Examples =>
+        ["memtrace check", "memtrace check --write-baseline", "memtrace check --format sarif --output memtrace.sarif"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        (
+            "There is no warning, or none that --fail-on selects.",
+            "There are warnings.",
+            "An argument is wrong, a project could not be checked, or nothing is annotated."
+        );
 
     private async Task<int> RunAsync(ParseResult parsed)
     {

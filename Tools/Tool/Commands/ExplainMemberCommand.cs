@@ -5,7 +5,7 @@ using MemTrace.Tool.Projects;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace explain</c></summary>
-internal sealed class ExplainMemberCommand : Command
+internal sealed class ExplainMemberCommand : Command, IHasHelp
 {
     private readonly Argument<string> _path = new("path")
     {
@@ -31,6 +31,15 @@ internal sealed class ExplainMemberCommand : Command
                 )
         );
     }
+
+    public string[] Examples => ["memtrace explain Outbox._queue", "memtrace explain Shop.slnx Outbox.Add --brief"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        (
+            "The member is explained, with or without a finding.",
+            null,
+            "An argument is wrong, there is no such member, or a project does not load."
+        );
 
     /// <summary>The parser fills arguments from the left, so it would take a member without a path for the path.</summary>
     /// <param name="args">The whole command line, which may be that of another command.</param>

@@ -6,7 +6,7 @@ using MemTrace.Tool.Projects;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace fix</c></summary>
-internal sealed class FixCommand : Command
+internal sealed class FixCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
@@ -19,12 +19,14 @@ internal sealed class FixCommand : Command
     };
     private readonly Option<bool> _watch = new("--watch")
     {
-        Description = "Watch each field that has no exact fix, and put each cache into the trace.",
+        Description =
+            "Where no exact count can be written, add a MemoryTrace.Watch call, so that your program measures the field as it runs. Also add each cache to the trace.",
         Arity = ArgumentArity.Zero,
     };
     private readonly Option<string[]> _measured = new("--measured")
     {
-        Description = "Change only the caches, and the large fields in this JSON report of 'measure'. May be repeated.",
+        Description =
+            "Add only the caches, and the large fields in this JSON report of 'measure', to the trace. May be repeated.",
         HelpName = "FILE",
     };
     private readonly Option<bool> _includeBaseline = new("--include-baseline")
@@ -44,6 +46,15 @@ internal sealed class FixCommand : Command
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
+
+    public string[] Examples => ["memtrace fix --measured heap.json", "memtrace fix --dry-run"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        (
+            "Nothing is left to fix.",
+            "A warning is left. With --measured, a large field is left.",
+            "An argument is wrong, a project could not be checked, or nothing is annotated."
+        );
 
     private async Task<int> RunAsync(ParseResult parsed)
     {

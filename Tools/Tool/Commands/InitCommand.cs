@@ -7,13 +7,13 @@ using MemTrace.Tool.Reports;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace init</c></summary>
-internal sealed class InitCommand : Command
+internal sealed class InitCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
     private readonly Option<bool> _install = new("--install")
     {
-        Description = "Also add the package to every C# project, and set up the gate.",
+        Description = "Also add the package to every C# project, so that a build can fail on new warnings.",
         Arity = ArgumentArity.Zero,
     };
     private readonly Option<string> _source = new("--source")
@@ -28,18 +28,23 @@ internal sealed class InitCommand : Command
     };
     private readonly Option<bool> _exact = new("--exact")
     {
-        Description = "Write lines that check every holder, not only those that can grow.",
+        Description = "Check every field that keeps cached bytes, not only those that can grow.",
         Arity = ArgumentArity.Zero,
     };
 
     public InitCommand(Terminal terminal)
-        : base("init", $"Finds caches and byte counters, and adds their lines to {FileAddition.FileName}.")
+        : base("init", $"Finds caches and byte counters, and annotates them in {FileAddition.FileName}.")
     {
         _terminal = terminal;
         Array.ForEach<Option>([_install, _source, _dryRun, _exact], Add);
         _load = new(this, selectsProjects: true);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
+
+    public string[] Examples => ["memtrace init --install --source ~/memtrace-feed", "memtrace init --dry-run"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        ("Success.", "--install has found no cache to check.", "An argument is wrong, or a project does not load.");
 
     private async Task<int> RunAsync(ParseResult parsed)
     {

@@ -5,7 +5,7 @@ using MemTrace.Tool.Projects;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace map</c></summary>
-internal sealed class MapCommand : Command
+internal sealed class MapCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
@@ -29,6 +29,11 @@ internal sealed class MapCommand : Command
         Markdown,
         Html,
     }
+
+    public string[] Examples => ["memtrace map", "memtrace map --format html --output map.html"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        ("Success, whatever the map shows.", null, "An argument is wrong, or a project does not load.");
 
     private async Task<int> RunAsync(ParseResult parsed)
     {

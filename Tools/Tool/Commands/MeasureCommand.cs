@@ -8,7 +8,7 @@ using MemTrace.Tool.Projects;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace measure</c></summary>
-internal sealed class MeasureCommand : Command
+internal sealed class MeasureCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
@@ -50,6 +50,16 @@ internal sealed class MeasureCommand : Command
         Html,
         Json,
     }
+
+    public string[] Examples =>
+        ["memtrace measure --name MyServer --format json --output heap.json", "memtrace measure --dump server.dmp"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        (
+            "Success, whatever the heap contains.",
+            null,
+            "An argument is wrong, the heap cannot be read, or a project does not load."
+        );
 
     private async Task<int> RunAsync(ParseResult parsed)
     {

@@ -7,7 +7,7 @@ using MemTrace.Tool.Testing;
 namespace MemTrace.Tool.Commands;
 
 /// <summary><c>memtrace test</c></summary>
-internal sealed class TestCommand : Command
+internal sealed class TestCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
@@ -18,7 +18,7 @@ internal sealed class TestCommand : Command
     public TestCommand(Terminal terminal, string[] testArguments)
         : base(
             "test",
-            "Runs the tests with the sanitizer, and shows what they did at each undecided Rent site. Arguments after -- go to 'dotnet test'."
+            "Runs the tests with a sanitizer that finds misuse of ArrayPool buffers, also where 'check' cannot decide. Arguments after -- go to 'dotnet test'."
         )
     {
         _terminal = terminal;
@@ -26,6 +26,15 @@ internal sealed class TestCommand : Command
         _load = new(this);
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed, testArguments)));
     }
+
+    public string[] Examples => ["memtrace test", "memtrace test -- --filter Frames"];
+
+    public (string Success, string? Findings, string NotChecked) ExitCodes =>
+        (
+            "The tests pass, and the sanitizer has found no fault.",
+            "A test has failed, or the sanitizer has found a fault.",
+            "An argument is wrong, a project could not be checked, or no test ran with the sanitizer."
+        );
 
     private async Task<int> RunAsync(ParseResult parsed, string[] testArguments)
     {

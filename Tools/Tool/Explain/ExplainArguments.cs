@@ -5,9 +5,9 @@ namespace MemTrace.Tool.Explain;
 /// <summary>The part of the command line that this program shares with <c>memtrace explain</c>.</summary>
 internal sealed class ExplainArguments
 {
-    public Argument<string> Member { get; } = new("member") { Description = "Method, Type.Method or Type.Field" };
+    public Argument<string> Member { get; } = new("member") { Description = "Method, Type.Method or Type.Field." };
 
-    public Option<bool> Brief { get; } = Flag("--brief", "Leave out the explorations, the raw verdicts and the IR.");
+    public Option<bool> Brief { get; } = Flag("--brief", "Leave out the analyzer's internal steps.");
 
     public Option<bool> Stats { get; } =
         Flag("--stats", "Also print how many steps the analysis took for each member.");
