@@ -144,7 +144,7 @@ public sealed class FixSafetyTests
         );
 
         Assert.StartsWith(
-            "'_sent' is measured on demand",
+            "'_sent' is measured by a sum",
             Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
         );
     }

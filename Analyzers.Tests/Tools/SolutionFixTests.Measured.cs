@@ -257,7 +257,7 @@ public sealed partial class SolutionFixTests
     [InlineData(
         "Jobs._items",
         "readonly List<byte[]> _items = []; long _size; void Add(byte[] item) { _items.Add(item); _size += item.Length; }",
-        "'_size' follows the bytes"
+        "'_size' seems to count the bytes"
     )]
     public async Task Measured_ListsALargeRowThatItCannotWatch(string holder, string members, string reason)
     {

@@ -124,6 +124,18 @@ public sealed partial class SolutionFixTests
     }
 
     [Fact]
+    public async Task OfferOfAWatch_HasItsOwnLine()
+    {
+        _solution.AddThreeProjects(s_openOutbox);
+        AddRuntime("Queues");
+
+        Assert.Contains(
+            "Make it private.\n  'memtrace fix --watch' would add a call of MemoryTrace.Watch, which measures the field at run time.\n",
+            ReportOf(await FixAsync())
+        );
+    }
+
+    [Fact]
     public async Task MissingRuntime_IsNamed_WithTheNumberOfWarningsThatItFixes()
     {
         _solution.AddThreeProjects(

@@ -280,6 +280,30 @@ public sealed partial class SolutionFixTests : IDisposable
         Assert.Equal(!isFixed, ReportOf(outcome).Contains("needs a review"));
     }
 
+    [Fact]
+    public async Task CopyThatACallWrites_IsRefusedWithThatCall()
+    {
+        _solution.Add(
+            "App",
+            """
+            using System.Threading.Tasks;
+            public interface IPages { [MemTrace.LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
+            public sealed class Sender(IPages pages)
+            {
+                public async Task SendAsync(System.IO.Stream peer, int id)
+                {
+                    var packed = new System.IO.MemoryStream();
+                    using (var writer = new System.IO.BinaryWriter(packed, System.Text.Encoding.UTF8, true))
+                        writer.Write(pages.Get(id));
+                    await packed.CopyToAsync(peer);
+                }
+            }
+            """
+        );
+
+        Assert.Contains("'writer.Write(pages.Get(id))' returns no value whose size", ReportOf(await FixAsync()));
+    }
+
     private void AssertOutboxIsCounted(FixResult result)
     {
         Assert.Empty(result.Left);

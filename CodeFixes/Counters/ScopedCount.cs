@@ -118,12 +118,17 @@ internal static class ScopedCount
         }
     }
 
+    private static string WhyUnmeasured(Fault fault, ITypeSymbol type) =>
+        type.SpecialType == SpecialType.System_Void
+            ? $"'{OneLine.Of(fault.Acquisition)}' returns no value whose size the fix could count"
+            : $"the fix cannot compute the size of a '{type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}'";
+
     private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newAccount)
     {
         if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount)
             return Refused(
                 fault,
-                $"the fix cannot measure a '{place.Type.Name}' that a call holds. Add its bytes by hand, and subtract them in a 'finally' block."
+                $"{WhyUnmeasured(fault, place.Type)}. Add the bytes by hand, and subtract them in a 'finally' block."
             );
         if ((newAccount ?? AccountFor(fault, place, updates)) is not { } account)
             return null;

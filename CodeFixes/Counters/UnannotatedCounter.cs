@@ -20,7 +20,7 @@ internal static class UnannotatedCounter
             .FirstOrDefault(member => !Accounts.IsCounter(fault, member) && Follows(fault, member, changes));
         return number is null
             ? null
-            : $"'{number.Name}' follows the bytes of '{store.Name}' already. Give it [CountsMemory], or add this line to the annotation file: CountsMemory ; {number.ContainingType.ToDisplayString()}.{number.Name}";
+            : $"'{number.Name}' seems to count the bytes of '{store.Name}' already. Give it [CountsMemory], or add this line to the annotation file: CountsMemory ; {number.ContainingType.ToDisplayString()}.{number.Name}";
     }
 
     /// <summary>A statistic only grows. A number that follows the field is also written where elements leave.</summary>

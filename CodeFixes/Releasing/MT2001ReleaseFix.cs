@@ -21,7 +21,7 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
         // The holder analysis has found this one, and has no exact path that would show an edit to be safe.
         if (fault.Property(FindingProperties.Lender) is not null)
         {
-            fault.Refuse("the paths of this amount are not followed exactly. Move the subtraction into a 'finally' block");
+            fault.Refuse("the fix cannot tell which paths subtract this amount. Move the subtraction into a 'finally' block.");
             return [];
         }
 

@@ -35,7 +35,8 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     public string? ObstacleIn(SourceEdit edit) =>
         member switch
         {
-            { IsStatic: false, ContainingType.IsValueType: true } => "a struct cannot own a registration",
+            { IsStatic: false, ContainingType.IsValueType: true } =>
+                "a struct cannot keep the result of 'Watch' or 'Gauge'",
             { IsStatic: false, ContainingType.IsRecord: true } => "'with' copies a record without its constructor",
             _ when Constructors.Exists(code => Bodies.Of(code) is null) => "a primary constructor cannot pass 'this'",
             _ when Constructors.Exists(code => edit.Source.Beside(code.SyntaxTree) is null) =>

@@ -62,7 +62,7 @@ internal static class RegistrationEnd
         edit.Flaw ??= new Disposals(edit.Source, member.ContainingType).Obstacle;
         if (!isEnded)
             edit.Flaw ??=
-                $"'{member.ContainingType.Name}' has no 'Dispose' of its own in which a registration could end. Register by hand, and end that where the object's use ends.";
+                $"'{member.ContainingType.Name}' has no 'Dispose' of its own that could end the measurement. Call 'MemoryTrace.Watch' or 'Gauge' by hand, and dispose the result after the object's last use.";
         return name;
     }
 }

@@ -11,7 +11,8 @@ internal static class FixReport
         foreach (var (subject, reason) in left)
         {
             output.WriteLine(Words.Printable(subject));
-            output.WriteLine($"  Not fixed: {Words.Printable(reason)}");
+            foreach (var line in $"Not fixed: {reason}".Split('\n'))
+                output.WriteLine($"  {Words.Printable(line)}");
             output.WriteLine();
         }
 

@@ -32,14 +32,16 @@ internal sealed class WatchPlan(IReadOnlyDictionary<WatchedField, string> failur
         );
     }
 
-    /// <summary>What follows the reason why a warning has no exact fix. Empty if it is about no field.</summary>
+    /// <summary>The line that follows the reason why a warning has no exact fix, after a line break. Empty if it is about no field.</summary>
     public string RemarkOn(Finding warning) =>
         Find(warning) switch
         {
             null => "",
-            { Obstacle: { } obstacle } => $" The field cannot be watched, because {obstacle}",
-            { HasRuntime: true } => " --watch would watch the field.",
-            _ => " With the package MemTrace, --watch would watch the field.",
+            { Obstacle: { } obstacle } => $"\nThe field cannot be watched, because {obstacle}",
+            { HasRuntime: true } =>
+                "\n'memtrace fix --watch' would add a call of MemoryTrace.Watch, which measures the field at run time.",
+            _ =>
+                "\nWith the package MemTrace, 'memtrace fix --watch' would add a call of MemoryTrace.Watch, which measures the field at run time.",
         };
 
     public IEnumerable<string> NextSteps(IEnumerable<Finding> warnings) =>
