@@ -29,7 +29,7 @@ public sealed class MT1007Tests
             """,
             [
                 "'entry' (from 'EntryCache.TryGetEntry') is kept without being counted: it is stored in '_last'. "
-                    + "Keep a copy and count it, or keep only the key and read the cache again.",
+                    + "Take a copy with 'EntryCache.TryCopyRange' and count it with 'MemoryTrace.Report', or keep only the index.",
             ]
         );
 

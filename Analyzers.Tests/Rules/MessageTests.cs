@@ -16,7 +16,7 @@ public sealed class MessageTests
     )]
     [InlineData(
         "var batch = cache.TakeDangling();",
-        "The dangling bytes of 'batch' (from 'Cache.TakeDangling') are never counted. "
+        "The bytes of 'batch' (from 'Cache.TakeDangling') that the cache has evicted are never counted. "
             + "Count the copy in the memory trace, or transfer its ownership."
     )]
     [InlineData(
@@ -41,7 +41,8 @@ public sealed class MessageTests
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Add(batch.DanglingBytes);",
-        "'batch' (from 'Cache.Take') is counted only in part, without its non-dangling bytes. Count the whole copy."
+        "'batch' (from 'Cache.Take') is counted only in part. "
+            + "The count leaves out the bytes that are still in the cache. Count the whole copy."
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Report(batch); trace.Report(batch);",
@@ -49,7 +50,7 @@ public sealed class MessageTests
     )]
     [InlineData(
         "var batch = cache.Take(); trace.Add(batch.Count);",
-        "The amount is not the number of bytes in 'batch' (from 'Cache.Take'): "
+        "The amount 'batch.Count' is not the number of bytes in 'batch' (from 'Cache.Take'): "
             + "it does not come from a byte count of the copy. Use the copy itself or its current byte count."
     )]
     [InlineData(
@@ -99,8 +100,8 @@ public sealed class MessageTests
     )]
     [InlineData(
         "[OwnsMemory] private Batch _batch = cache.Take(); public void Dispose() { }",
-        "'_batch' does not keep its memory contract: it is not counted on every path of 'Dispose'. "
-            + "Do what the contract promises on every path, or change the contract."
+        "'_batch' has [OwnsMemory], but it is not counted on every path of 'Dispose'. "
+            + "Count its content by the time that its object is disposed, or remove the attribute."
     )]
     [InlineData(
         "[OwnsMemory] private Batch? _batch; public void Load() => _batch = cache.Take(); "
@@ -127,8 +128,8 @@ public sealed class MessageTests
     [InlineData(
         "private Lease? _lease; public void Load() { _lease?.Dispose(); _lease = cache.RentReported(); } "
             + "public void Dispose() { if (Sink.Flag()) _lease?.Dispose(); }",
-        "'_lease' does not keep its memory contract: it is not released on every path of 'Dispose'. The field owns its "
-            + "content, because its class counts or releases it. Do that on every path when the object's life ends."
+        "'_lease' owns its content, but it is not released on every path of 'Dispose'. The field is an owner because "
+            + "its class counts or releases that content. Release its content by the time that its object is disposed."
     )]
     [InlineData(
         "private Lease? _last; public void Load() { using var lease = cache.RentReported(); _last = lease; } "

@@ -12,7 +12,8 @@ public sealed class RemedyTests
     [Fact]
     public void EachRemedy_IsOnThePage()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Folder, "docs", "rules", "MT5001.md")).Replace("`", "");
+        var page = File.ReadAllText(Path.Combine(Repository.Folder, "docs", "contributing", "remedies.md"))
+            .Replace("`", "");
 
         Assert.All(Enum.GetValues<Remedy>(), remedy => Assert.Contains($"| {Remedies.For(remedy)}. |", page));
     }

@@ -21,22 +21,22 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1003PartlyReported = Create(
         "MT1003", RuleCategory.Reporting, "Only part of the copied bytes is reported",
-        "{0} counted only in part{1}{2}. Count the whole copy.",
+        "{0} counted only in part{1}{2}. {3}.",
         "The count covers only one portion of the copy, or only some of its entries. The other bytes are missing from the trace.");
 
     public static readonly DiagnosticDescriptor MT1004ReportedTwice = Create(
         "MT1004", RuleCategory.Reporting, "Copied bytes are reported twice",
-        "{0} counted twice{1}. Count it only once.",
+        "{0} counted twice{1}. {2}.",
         "The same bytes are added to the trace twice. The trace shows memory that does not exist, which causes needless eviction and rejected writes.");
 
     public static readonly DiagnosticDescriptor MT1005WrongAmount = Create(
         "MT1005", RuleCategory.Reporting, "Reported amount is not the copy's bytes",
-        "The amount is not the {0}{1}. {2}.",
+        "{0} is not the {1}{2}. {3}.",
         "The number that is counted or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
 
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
         "MT1006", RuleCategory.Reporting, "Copy is held across an await or yield before it is reported",
-        "{0} held across an await or yield before it is counted{1}. Count the copy first.",
+        "{0} held across an await or yield before it is counted{1}. {2}.",
         "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never counts it.",
         DiagnosticSeverity.Info);
 
@@ -53,7 +53,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1009ReportedAsNumber = Create(
         "MT1009", RuleCategory.Reporting, "Report the copy instead of its byte count",
-        "{0} counted as a number{1}. Count the copy itself, so that shared payload is counted once.",
+        "{0} counted as a number{1}. {2}, so that shared payload is counted once.",
         "The byte count of a copy includes payload that the cache counts too. A trace that gets the copy itself counts that payload once.",
         DiagnosticSeverity.Info);
 
@@ -126,7 +126,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT3004ContractNotKept = Create(
         "MT3004", RuleCategory.Contracts, "Member does not keep its memory contract",
-        "{0} does not keep its memory contract{1}. {2}.",
+        "{0}{1}. {2}.",
         "Callers rely on a member's attributes. An owner that does not count or release what it was given leaves the trace wrong.");
 
     public static readonly DiagnosticDescriptor MT3005UnmentionedReport = Create(

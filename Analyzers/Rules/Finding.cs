@@ -58,6 +58,21 @@ internal sealed record Finding(
 
     /// <summary>The subject is a field that owns its content without <c>[OwnsMemory]</c>.</summary>
     public bool IsInferredOwner { get; init; }
+
+    /// <summary>Set if the subject is an owned field whose class does not count or release its content.</summary>
+    public OwnerDuty? Duty { get; init; }
+
+    /// <summary>The subject is a parameter with <c>When</c>, and the method acts on it although it returns the other value.</summary>
+    public bool IsDeclined { get; init; }
+
+    /// <summary>The words for a wrong amount, such as <c>The amount 'batch.Count'</c>.</summary>
+    public string? Amount { get; init; }
+
+    /// <summary>The copy is counted as a number, so its own release does not subtract its bytes.</summary>
+    public bool NeedsSubtraction { get; init; }
+
+    /// <summary>Null if the bytes do not come from the runtime's cache.</summary>
+    public RuntimeCalls? Calls { get; init; }
 }
 
 /// <summary>Where the paths show that bytes are kept.</summary>
@@ -65,6 +80,14 @@ internal sealed record Finding(
 /// <param name="Location">The store, the start of the task, or the <c>await</c>.</param>
 /// <param name="Field">The field, property or captured parameter, if it is known.</param>
 internal sealed record KeptPlace(HolderKind Kind, Location Location, ISymbol? Field);
+
+/// <summary>What a class must do with the content of an owned field.</summary>
+internal enum OwnerDuty
+{
+    Count,
+    Release,
+    CountAndRelease,
+}
 
 /// <summary>Decides the words of a message.</summary>
 internal enum SubjectKind

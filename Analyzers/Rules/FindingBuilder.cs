@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -52,9 +53,17 @@ internal static class FindingBuilder
                     : null,
             IsInferredOwner = source?.IsInferred == true,
             IsContent = IsAboutContent(verdict),
+            Amount = verdict.Kind == FindingKind.WrongAmount ? AmountWords(site.Node) : null,
+            NeedsSubtraction = example?.Copy.Has(AmountFlags.NeedsNumber) == true,
         };
         return Reworded(finding, verdict, method);
     }
+
+    /// <summary>An amount that a helper computes is shown at the call of that helper.</summary>
+    private static string AmountWords(SyntaxNode code) =>
+        code.Parent is ArgumentSyntax or AssignmentExpressionSyntax
+            ? $"The amount '{PathWords.Short(code)}'"
+            : $"The amount in '{PathWords.Short(code)}'";
 
     /// <summary>A helper may be right for its other callers, so the reader needs the one that leads to the fault.</summary>
     private static string CallerWords(Verdict verdict, IMethodSymbol? method)
@@ -111,7 +120,8 @@ internal static class FindingBuilder
                 {
                     Kind = FindingKind.ContractNotKept,
                     Subject = PathWords.Short(acquisition!.Node),
-                    Reason = $": it does not take over '{source.Name}' as '{method.ContainingType.Name}' promises",
+                    Reason =
+                        $"does not count or release '{source.Name}' as the attributes of '{method.ContainingType.Name}' promise",
                 },
             { Kind: FindingKind.UnmarkedHandOut } => finding with { Subject = MemberName(site, method) },
             {
@@ -126,7 +136,16 @@ internal static class FindingBuilder
             { Example.Kind: ViolationKind.NotDeclined } => finding with
             {
                 Location = acquisition!.Location,
-                Reason = ": it is counted, released or transferred although the result says that it is not",
+                Reason = "is counted, released or transferred on a path whose result tells the caller that it is not",
+                IsDeclined = true,
+            },
+            { Kind: FindingKind.ContractNotKept, Reason: { } reason } => finding with
+            {
+                Reason = ", but " + reason,
+                Duty =
+                    source!.Portion == Portion.None ? OwnerDuty.Release
+                    : OwnerDisposal.NeedsRelease(source.Layout) ? OwnerDuty.CountAndRelease
+                    : OwnerDuty.Count,
             },
             _ => finding,
         };

@@ -15,24 +15,37 @@ internal static class FindingMessage
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
-        FindingKind.PartlyReported => [Copy(finding) + " is", Missing(finding), Reason(finding)],
+        FindingKind.PartlyReported => [Copy(finding) + " is", Reason(finding), Missing(finding), $"Count the whole copy{WithReport(finding, " instead")}"],
+        FindingKind.ReportedTwice => [CopyWithVerb(finding), Reason(finding), finding.Calls?.Report is { } once ? $"Count it only once, with a single call of '{once}'" : "Count it only once"],
+        FindingKind.HeldAcrossSuspension => [CopyWithVerb(finding), Reason(finding), $"Count the copy first{WithReport(finding, before: ",")}"],
+        FindingKind.ReportedAsNumber => [CopyWithVerb(finding), Reason(finding), $"Count the copy itself{WithReport(finding)}"],
         FindingKind.WrongAmount when finding.SubjectKind == SubjectKind.Resized =>
-            ["number of bytes in " + Copy(finding), ": its size changes here, after it was counted", "Count the difference, or count the copy after the change"],
-        FindingKind.WrongAmount => ["number of " + Bytes(finding.Portion) + " in " + Copy(finding), Reason(finding), "Use the copy itself or its current byte count"],
+            ["The counted amount", "size of " + Copy(finding), ": its size changes here, after it was counted", "Count the difference, or count the copy after the change"],
+        FindingKind.WrongAmount =>
+        [
+            finding.Amount!,
+            "number of bytes in " + Copy(finding) + Which(finding.Portion),
+            Reason(finding),
+            WithReport(finding) is { Length: > 0 } report ? $"Count the copy itself{report}, in place of a number" : "Use the copy itself or its current byte count",
+        ],
         FindingKind.NeverReported when finding.IsPlain =>
             Loss(finding, CopyWithVerb(finding), CountLength),
         FindingKind.NotReleasedOnEveryPath when finding is { IsAtRemoval: true, SubjectKind: SubjectKind.Copy } => Loss(
             finding,
             Copy(finding) + " is counted but",
-            $"It is replaced or removed here, so {(finding.IsPlain ? "subtract its length" : "release it")} first"),
+            $"It is replaced or removed here, so {(finding.IsPlain ? "subtract its length" : "release it")} first{WithDispose(finding, before: ",")}"),
+        FindingKind.NotReleasedOnEveryPath when finding is { NeedsSubtraction: true, Calls: { Report: not null } calls } => Loss(
+            finding,
+            Copy(finding) + " is counted but",
+            $"Count it with '{calls.Report}' in place of the number, and release it with 'using' or '{calls.Dispose}'"),
         FindingKind.NotReleasedOnEveryPath when finding.IsPlain =>
             Loss(finding, Copy(finding) + " is counted but", "Subtract the amount that was added, on every path"),
-        FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), "Count the copy in the memory trace, or transfer its ownership"),
-        FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), "Count the copy on every path, for example right after it is made"),
+        FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), $"Count the copy {(WithReport(finding) is { Length: > 0 } call ? call.TrimStart() : "in the memory trace")}, or transfer its ownership"),
+        FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), $"Count the copy{WithReport(finding)} on every path, for example right after it is made"),
         FindingKind.NotReleasedOnEveryPath => Loss(
             finding,
             Copy(finding) + (finding.SubjectKind == SubjectKind.Buffer ? " is" : " is counted but"),
-            $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")} on every path, or transfer its ownership"),
+            $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")}{WithDispose(finding)} on every path, or transfer its ownership"),
         FindingKind.NotReleasedOnException when finding.SubjectKind == SubjectKind.Counter =>
             [$"The bytes in {Quoted(finding.Subject)} are", Reason(finding), "Correct the counter in a 'catch' or 'finally' block"],
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), $"Release the {Noun(finding)} with 'using' or in a 'finally' block"],
@@ -40,10 +53,17 @@ internal static class FindingMessage
         {
             SubjectKind.Borrow when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddLends)],
             SubjectKind.Payload when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddTracks)],
+            SubjectKind.Borrow when finding.Calls is { } runtime =>
+                [Copy(finding) + IsKept, Reason(finding), $"Take a copy with 'EntryCache.TryCopyRange' and count it with '{runtime.Report}', or keep only the index"],
             SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), Remedies.For(Remedy.CopyBorrow)],
             SubjectKind.Payload => [Copy(finding) + IsKept, Reason(finding), CountLength],
             SubjectKind.Buffer => ["A view of " + Copy(finding, inSentence: true) + " outlives the release of that buffer", Reason(finding), "Copy the bytes, or transfer the buffer with the view"],
-            _ => ["A borrow from " + Copy(finding, inSentence: true) + IsKept, Reason(finding) + ", and the copy is released", "Keep the copy itself for as long as its entries are used"],
+            _ =>
+            [
+                "An entry or view of " + Copy(finding, inSentence: true) + " is kept after that copy is released",
+                Reason(finding),
+                $"Keep the copy itself, and release it{With(finding.Calls?.Dispose)} after the last use of its bytes",
+            ],
         },
         FindingKind.ReleasedTwice
             or FindingKind.ReleasedUnreported or FindingKind.UsedAfterRelease => [Copy(finding) + " is", Reason(finding)],
@@ -52,18 +72,49 @@ internal static class FindingMessage
         FindingKind.Undecided => [Copy(finding), Reason(finding), Remedies.For(finding.Remedy)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
         FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
-        FindingKind.ContractNotKept => [Quoted(finding.Subject), Reason(finding), finding.IsInferredOwner
-            ? $"The field owns its content, because its class {(finding.SubjectKind == SubjectKind.Buffer ? "" : "counts or ")}releases it. Do that on every path when the object's life ends"
-            : "Do what the contract promises on every path, or change the contract"],
+        FindingKind.ContractNotKept => BrokenContract(finding),
         _ => [CopyWithVerb(finding), Reason(finding)],
     };
+
+    private static object[] BrokenContract(Finding finding)
+    {
+        var subject = Quoted(finding.Subject);
+        if (finding.Duty is not { } duty)
+        {
+            return [subject, Reason(finding), finding.IsDeclined
+                ? "Return the value of the attribute's 'When' on that path, or leave the argument to the caller"
+                : "Do that on every path, or remove the attribute from the delegate type"];
+        }
+
+        var (count, release) = (With(finding.Calls?.Report), With(finding.Calls?.Dispose));
+        var advice = duty switch
+        {
+            OwnerDuty.Count => $"Count its content{count}",
+            OwnerDuty.Release => $"Release its content{release}",
+            _ => $"Count its content{count} and release it{release}",
+        } + " by the time that its object is disposed";
+        return finding.IsInferredOwner
+            ? [$"{subject} owns its content", Reason(finding), $"The field is an owner because its class {(finding.SubjectKind == SubjectKind.Buffer ? "" : "counts or ")}releases that content. {advice}"]
+            : [$"{subject} has [OwnsMemory]", Reason(finding), advice + ", or remove the attribute"];
+    }
+
+    private static string With(string? call) => call is null ? "" : " with " + Quoted(call);
+
+    /// <summary>Such as <c> with 'trace.Report(batch)'</c>. Empty if no such call applies.</summary>
+    private static string WithReport(Finding finding, string after = "", string before = "") =>
+        finding.Calls?.Report is { } call && (finding.Portion == MemoryPortion.All || finding.Kind == FindingKind.PartlyReported)
+            ? before + With(call) + after
+            : "";
+
+    private static string WithDispose(Finding finding, string before = "") =>
+        finding is { Calls: { } calls, NeedsSubtraction: false } ? $"{before} with {(finding.IsAtRemoval || finding.IsContent ? "" : "'using' or ")}'{calls.Dispose}'" : "";
 
     private static object[] Loss(Finding finding, string subject, string advice)
     {
         // The keeper may still use the copy, so a release at this place would be bad advice.
         var (portion, alternative) = finding.Kind == FindingKind.NotReleasedOnEveryPath
             ? (MemoryPortion.None, $"which must then release the {Noun(finding)}")
-            : (finding.Portion, $"or count the {Noun(finding)} here");
+            : (finding.Portion, $"or count the {Noun(finding)} here{WithReport(finding)}");
         var attribute = portion == MemoryPortion.All ? "[OwnsMemory]" : $"[OwnsMemory(MemoryPortion.{portion})]";
         var place = finding.Keeper switch
         {
@@ -84,7 +135,7 @@ internal static class FindingMessage
     private static string Noun(Finding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
 
     private static string CopyWithVerb(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
-        ? "The " + Bytes(finding.Portion) + " of " + Copy(finding, inSentence: true) + " are"
+        ? "The bytes of " + Copy(finding, inSentence: true) + Which(finding.Portion) + " are"
         : Copy(finding) + " is";
 
     private static string Copy(Finding finding, bool inSentence = false)
@@ -107,15 +158,13 @@ internal static class FindingMessage
         _ => $"from {Quoted(finding.Origin)}",
     };
 
-    private static string Missing(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
-        ? ", without its " + Bytes(finding.Portion) + (finding.Reason.StartsWith("when", StringComparison.Ordinal) ? "," : "")
-        : "";
+    private static string Missing(Finding finding) => Which(finding.Portion) is { Length: > 0 } which ? ". The count leaves out the bytes" + which : "";
 
-    private static string Bytes(MemoryPortion portion) => portion switch
+    private static string Which(MemoryPortion portion) => portion switch
     {
-        MemoryPortion.Dangling => "dangling bytes",
-        MemoryPortion.NonDangling => "non-dangling bytes",
-        _ => "bytes",
+        MemoryPortion.Dangling => " that the cache has evicted",
+        MemoryPortion.NonDangling => " that are still in the cache",
+        _ => "",
     };
 
     private static string Reason(Finding finding)

@@ -30,11 +30,12 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
         return new([.. FindingsOf(group)], [.. releases.Select(site => site.Location)]);
     }
 
-    public static Finding FindingOf(FoundVerdict found, GroupCheck group) =>
-        FindingBuilder.Create(
-            Keepers.Explain(found.Verdict, found.Check, group.Context),
-            found.Check?.Nested?.Symbol ?? found.Check?.Method
-        );
+    public static Finding FindingOf(FoundVerdict found, GroupCheck group)
+    {
+        var verdict = Keepers.Explain(found.Verdict, found.Check, group.Context);
+        var finding = FindingBuilder.Create(verdict, found.Check?.Nested?.Symbol ?? found.Check?.Method);
+        return finding with { Calls = RuntimeCalls.For(finding, verdict, group.Context) };
+    }
 
     /// <summary>One cause gives one finding.</summary>
     private static IEnumerable<Finding> FindingsOf(GroupCheck group)

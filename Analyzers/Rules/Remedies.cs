@@ -2,7 +2,7 @@ using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Analyzers.Rules;
 
-/// <summary>The advice that ends a message of MT5001. The page of that rule has the same table.</summary>
+/// <summary>The advice that ends a message of MT5001. <c>docs/contributing/remedies.md</c> has the same table.</summary>
 internal static class Remedies
 {
     public static string For(Remedy remedy) =>

@@ -162,7 +162,12 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         if (!callee.Has(CalleeTraits.MovesElements))
             return;
         _mismatches.Add(
-            new(MismatchKind.Unclear, path.Site, path.Node, Remedy.ChangeBoth.For($"{callee.Words} has no model"))
+            new(
+                MismatchKind.Unclear,
+                path.Site,
+                path.Node,
+                Remedy.ChangeBoth.For($"MemTrace does not know what {callee.Words} does")
+            )
         );
         path.End();
     }

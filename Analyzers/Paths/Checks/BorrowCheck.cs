@@ -207,7 +207,9 @@ internal sealed class BorrowCheck : Check
             if (isSource && terms is [({ Source: SymbolSource.Input }, 1 or -1)])
                 path.Abandon(
                     unreported.Where(copy => state[copy].Obligation!.Origin.Source.IsExpanded),
-                    path.DoubtHere(Remedy.KeepAmount.For("the text is longer than its source, whose length is counted"))
+                    path.DoubtHere(
+                        Remedy.KeepAmount.For("the string is longer than its source, whose length is counted")
+                    )
                 );
             foreach (var copy in unreported.Where(copy => isSource || PayloadCopies.IsPlaceOf(state, copy, part)))
                 state.Flag(copy, CopyFlags.Exempt);

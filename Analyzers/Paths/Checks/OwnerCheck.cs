@@ -251,7 +251,7 @@ internal sealed class OwnerCheck : Check
         foreach (var copy in state.CopiesIn(content).Union(state.CarriedBy(content)))
         {
             if (state[copy].Obligation!.Has(PlaceFlags.Stored))
-                path.Abandon([copy], path.DoubtHere(Remedy.OwnField.For("the disposal stores it elsewhere")));
+                path.Abandon([copy], path.DoubtHere(Remedy.OwnField.For("'Dispose' stores it elsewhere")));
             state.Update(copy, obligation => obligation with { KeptPortion = null });
             if (state.IsOpen(copy))
                 ContractCheck.Fail(path, copy, ViolationKind.NotDisposed);

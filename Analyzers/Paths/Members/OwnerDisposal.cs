@@ -162,7 +162,9 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 Kind = FindingKind.Undecided,
                 Doubt = new(
                     source.Site,
-                    Remedy.OwnField.For("its private owner has no disposal, so the code around it must do that work")
+                    Remedy.OwnField.For(
+                        "its owner is a private type without 'Dispose', so other code must count or release it"
+                    )
                 ),
             };
 
@@ -221,7 +223,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         callee is MethodCallee { Method: { IsAbstract: true } method }
         && Methods.Exists(own => SymbolFacts.Same(own, method));
 
-    private static bool NeedsRelease(Layout layout) =>
+    public static bool NeedsRelease(Layout layout) =>
         layout switch
         {
             ListLayout list => NeedsRelease(list.Element),
@@ -279,12 +281,10 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 found.Kind == FindingKind.Undecided && (found.Origin is null || found.Origin.Source == field.Owned)
             );
         if (verdict is { Doubt: null } && methods.Exists(KeepsItsObject))
-            verdict = verdict.Doubted(Remedy.OwnField.For("the disposal stores it elsewhere"));
+            verdict = verdict.Doubted(Remedy.OwnField.For("'Dispose' stores it elsewhere"));
         if (verdict is { Doubt: null } && IsLeftToOtherMembers(field))
             verdict = field.Owned!.IsChannel
-                ? verdict.Doubted(
-                    Remedy.DrainChannel.For("the reader of the channel may release it after the disposal")
-                )
+                ? verdict.Doubted(Remedy.DrainChannel.For("the reader of the channel may release it after 'Dispose'"))
                 : verdict.DependingOnOwner();
         var shown = methods
             .Concat(

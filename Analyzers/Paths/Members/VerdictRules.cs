@@ -195,7 +195,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             {
                 Doubt = new(
                     verdict.Site,
-                    Remedy.AddTracks.For("it goes to callers that are out of sight"),
+                    Remedy.AddTracks.For("it goes to callers that MemTrace cannot see"),
                     DoubtKind.Exposed
                 ),
             }

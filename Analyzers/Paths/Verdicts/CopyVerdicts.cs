@@ -126,7 +126,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             {
                 Doubt = new(
                     verdict.Site,
-                    Remedy.AddLends.For("it is lent to callers that may be out of sight"),
+                    Remedy.AddLends.For("it is returned to callers that MemTrace may not see"),
                     DoubtKind.Exposed
                 ),
             }

@@ -34,7 +34,7 @@ internal static class Gaps
         Unfinished(run) is { } held
             ? Verdict.Undecided(
                 new(held, held.Site, 0),
-                new(held.Site, Remedy.SplitMember.For("no path reaches the end of its life")),
+                new(held.Site, Remedy.SplitMember.For("no path that was checked reaches the end of its use")),
                 member
             )
             : null;

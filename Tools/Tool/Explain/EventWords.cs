@@ -136,7 +136,7 @@ internal static class EventWords
             ViolationKind.ReleasedUnreported => "is released, although it was not counted",
             ViolationKind.UsedAfterRelease => "is used after its release",
             ViolationKind.HeldAcrossSuspension => "is not counted before the method is suspended",
-            ViolationKind.LentOutOfSight => "is lent to callers that may be out of sight",
+            ViolationKind.LentOutOfSight => "is returned to callers that MemTrace may not see",
             ViolationKind.BorrowKept => "is kept uncounted",
             ViolationKind.WrongTrace => "is released from another trace than it was counted in",
             ViolationKind.Resized => "has another size than was counted",

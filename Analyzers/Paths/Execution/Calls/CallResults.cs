@@ -18,7 +18,7 @@ internal static class CallResults
         if (callee.Has(CalleeTraits.Unknown) && call.Receiver is { Copy: null, Role: not InputRole.This } receiver)
             state.Heap[receiver] = state[receiver] with
             {
-                Doubt = path.DoubtHere(Remedy.UseVariable.For($"{callee.Words} has no model")),
+                Doubt = path.DoubtHere(Remedy.UseVariable.For($"MemTrace does not know what {callee.Words} does")),
             };
 
         var result = Create(path, call, doubt);
@@ -92,7 +92,7 @@ internal static class CallResults
             || mayReturnCopies
             || inputs.Exists(input => Decides(state[input], call.ResultType))
         )
-            return path.DoubtHere(Remedy.UseVariable.For($"{call.Callee.Words} has no model"));
+            return path.DoubtHere(Remedy.UseVariable.For($"MemTrace does not know what {call.Callee.Words} returns"));
 
         // A buffer is there to be filled or sent. What the path does not know about it decides nothing.
         return inputs
@@ -126,7 +126,9 @@ internal static class CallResults
         return couldBeFollowed || (isRecord && inputs.Exists(input => input.Source == SymbolSource.Copy))
                 ? path.DoubtHere(Remedy.AnnotateCallee.For($"the code of {call.Callee.Words} is not followed"))
             : WasAskedBefore(path, call)
-                ? path.DoubtHere(Remedy.TestOnce.For($"{call.Callee.Words} may give the same answer as before"))
+                ? path.DoubtHere(
+                    Remedy.TestOnce.For($"{call.Callee.Words} may return the same value as an earlier call")
+                )
             : null;
     }
 

@@ -65,7 +65,9 @@ internal static class Calls
             Escapes.Escape(
                 path,
                 arguments,
-                path.DoubtHere(Remedy.UseVariable.For($"'{receiver.Type}' is a collection that has no model"))
+                path.DoubtHere(
+                    Remedy.UseVariable.For($"MemTrace does not know how '{receiver.Type}' stores its elements")
+                )
             );
 
         if (OwnedLists.TryStartReader(path, callee, arguments))

@@ -13,7 +13,9 @@ internal static class SideEffects
             return;
 
         var state = path.State;
-        var doubt = path.DoubtHere(Remedy.TestOnce.For($"{call.Callee.Words} may change a value that is tested later"));
+        var doubt = path.DoubtHere(
+            Remedy.TestOnce.For($"{call.Callee.Words} may change a value that a later condition reads")
+        );
         foreach (var target in Targets(state, call))
         {
             if (target.Has(TypeTraits.Scalar) || state[target].Behavior is not null)
@@ -40,7 +42,9 @@ internal static class SideEffects
         )
             return;
 
-        var doubt = path.DoubtHere(Remedy.TestOnce.For("other code may change a field here that is tested later"));
+        var doubt = path.DoubtHere(
+            Remedy.TestOnce.For("other code may change a field here that a later condition reads")
+        );
         ForgetFields(state, owner, doubt, field =>
             field.Type?.Has(TypeTraits.Boolean) == true && state[owner][field] is Symbol
         );

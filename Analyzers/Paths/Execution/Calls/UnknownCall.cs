@@ -12,7 +12,9 @@ internal sealed class UnknownCall
         (Callee, Arguments, Receiver, ResultType) = (callee, arguments, receiver, path.Instruction.Type);
         Doubt = path.DoubtHere(
             callee.IsLibrary
-                ? Remedy.UseVariable.For($"it is passed to {callee.Words}, which has no model")
+                ? Remedy.UseVariable.For(
+                    $"it is passed to {callee.Words}, and MemTrace does not know what that does with it"
+                )
                 : Remedy.AnnotateCallee.For($"it is passed to {callee.Words}, whose code is not followed")
         );
     }
@@ -84,7 +86,11 @@ internal sealed class UnknownCall
         // Such as the keys of a dictionary: another way to the same elements.
         var givesElements = Callee.IsLibrary && property.Type?.Element?.Has(TypeTraits.Scalar) == false;
         if (givesElements && Receiver is not null && path.State[Receiver] is { Items: not null, Obligation: null })
-            Escapes.Escape(path, [Receiver], path.DoubtHere(Remedy.UseVariable.For($"{Callee.Words} has no model")));
+            Escapes.Escape(
+                path,
+                [Receiver],
+                path.DoubtHere(Remedy.UseVariable.For($"MemTrace does not know what {Callee.Words} does"))
+            );
         return PayloadCopies.ViewOf(path.State, Receiver, property)
             ?? Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
     }

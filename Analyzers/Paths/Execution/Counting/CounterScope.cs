@@ -8,7 +8,9 @@ namespace MemTrace.Analyzers.Paths.Execution;
 /// <param name="Collections">The collection that each field stands for. A field may have a view of another one.</param>
 internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Field> Collections)
 {
-    public static readonly Reason LeaseMayUpdate = Remedy.ChangeBoth.For("the disposal of a lease may update it");
+    public static readonly Reason LeaseMayUpdate = Remedy.ChangeBoth.For(
+        "the 'Dispose' of another object may update it"
+    );
 
     private static readonly Field s_movesReported = new("<moves reported>") { Kind = FieldKind.ReadOnly };
 

@@ -133,13 +133,16 @@ internal static class Arithmetic
     {
         var formula = new Formula(function, operands);
         if (formula.Depth > MaxDepth && function is not IrType)
-            return Symbol.Unknown(path.DoubtHere(Remedy.SplitMember.For("the value has too many steps")), type);
+            return Symbol.Unknown(
+                path.DoubtHere(Remedy.SplitMember.For("the value is computed in too many steps")),
+                type
+            );
         var symbols = operands.SelectMany(operand => operand.Terms).Select(term => term.Symbol).ToList();
         if (symbols.TrueForAll(symbol => symbol.Source == SymbolSource.Created || symbol.Doubt is not null))
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
                 ?? path.DoubtHere(
                     Remedy.UseVariable.For(
-                        $"{(path.Instruction.Data as Callee)?.Words ?? "a calculation"} has no model"
+                        $"the result of {(path.Instruction.Data as Callee)?.Words ?? "a calculation"} is not known"
                     )
                 ) with
                 {

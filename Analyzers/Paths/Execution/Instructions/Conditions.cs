@@ -114,7 +114,9 @@ internal static class Conditions
     /// <summary>An owner may be disposed twice, so its other name matters only if it is not disposed under this one.</summary>
     private static void DoubtAliases(PathRun path, List<Symbol> copies)
     {
-        var doubt = path.DoubtHere(Remedy.UseVariable.For("it may be the same object as another value"));
+        var doubt = path.DoubtHere(
+            Remedy.UseVariable.For("it is compared with another reference, so two variables may refer to it")
+        );
         var owners = copies.FindAll(copy => path.State[copy].Obligation!.Origin.Source.HoldsOwner);
         owners.ForEach(owner => Owners.Doubt(path.State, owner, doubt));
         path.Abandon(copies.Except(owners), doubt);
@@ -259,7 +261,7 @@ internal static class Conditions
             Constants.IsClamped(bound)
             || (bound is int.MaxValue or -(double)int.MinValue && value.Terms[0].Symbol.Source != SymbolSource.Size)
         )
-            return path.DoubtHere(Remedy.TestOnce.For("the bound is the limit of its type"));
+            return path.DoubtHere(Remedy.TestOnce.For("a number is compared with the limit of its type"));
         foreach (var (symbol, _) in value.Terms)
         {
             if (symbol.Doubt is { } doubt && !(doubt.IsConstant && HasFreeInput(path, value)))
@@ -277,13 +279,13 @@ internal static class Conditions
                 return path.DoubtHere(Remedy.TestOnce.For("the pool decides the length of the buffer"));
 
             if (symbol.Parent is { } parent && path.Facts.About(parent).Range.IsPoint)
-                return path.DoubtHere(Remedy.TestOnce.For("this test may depend on an earlier one"));
+                return path.DoubtHere(Remedy.TestOnce.For("an earlier condition may decide the result of this one"));
             if (symbol.Inputs.Append(symbol).Any(input => path.Facts.About(input).IsPartial))
                 return Doubt.Merged(path.Site);
         }
 
         return path.Facts.IsEntangled(value)
-            ? path.DoubtHere(Remedy.TestOnce.For("this test may depend on an earlier one"))
+            ? path.DoubtHere(Remedy.TestOnce.For("an earlier condition may decide the result of this one"))
             : null;
     }
 

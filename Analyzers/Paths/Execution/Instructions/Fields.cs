@@ -33,7 +33,10 @@ internal static class Fields
     public static Value Load(PathRun path, Value target, Field field)
     {
         if (Dereference(path, target) is not { } symbol)
-            return Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For($"{field.Words} has no model")), field.Type);
+            return Symbol.Unknown(
+                path.DoubtHere(Remedy.UseVariable.For($"MemTrace does not know the value of {field.Words}")),
+                field.Type
+            );
         var state = path.State;
         var content = state[symbol];
         if (
@@ -93,7 +96,7 @@ internal static class Fields
         if (field.Kind == FieldKind.Computed && symbol.Type?.Has(TypeTraits.Library) != false)
             path.Abandon(
                 state.CopiesBehind([value, old ?? Value.Null]),
-                path.DoubtHere(Remedy.UseVariable.For($"the setter of {field.Words} has no model"))
+                path.DoubtHere(Remedy.UseVariable.For($"MemTrace does not know what the setter of {field.Words} does"))
             );
         var isChange = !value.Equals(old);
         if (isChange)

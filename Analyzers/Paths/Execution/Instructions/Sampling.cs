@@ -44,8 +44,11 @@ internal static class Sampling
         var state = path.State;
         if (Fields.Dereference(path, value) is not { } list)
         {
-            path.Doubt(Remedy.UseVariable.For("the letters of a string are not tracked"));
-            return [Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For("the letters of a string are not tracked")))];
+            path.Doubt(Remedy.UseVariable.For("the characters of a string are not tracked"));
+            return
+            [
+                Symbol.Unknown(path.DoubtHere(Remedy.UseVariable.For("the characters of a string are not tracked"))),
+            ];
         }
 
         if (state[list].Items is { } known)
