@@ -10,7 +10,7 @@ public sealed class CorrectedExampleTests
         [
             .. CodeBlock
                 .All.Where(block => block is { Heading: "Corrected", Language: "csharp" })
-                .Where(block => block.Text.Contains("MemoryTrace", StringComparison.Ordinal))
+                .Where(block => block.Text.Contains("EntryCache", StringComparison.Ordinal))
                 .Select(block => block.Name),
         ];
 
@@ -26,6 +26,37 @@ public sealed class CorrectedExampleTests
         Assert.InRange(run.Trace.PeakBytes, 1, ExampleRun.PayloadBytes / 10);
         Assert.Equal(0, run.Trace.TotalBytes);
         Assert.Empty(run.Cache.OutstandingCopies());
+    }
+
+    [Theory]
+    [InlineData(
+        "MT1010",
+        "new Outbox(new Pages(), trace)",
+        "1",
+        "class Pages : IPageCache { public Page Get(int id) => new(1, new byte[100]); }"
+    )]
+    [InlineData("MT1011", "new Inbox(trace)", "new byte[100]", "")]
+    public void CorrectedHolder_IsInTheTraceWhileItHasTheBytes(
+        string rule,
+        string holder,
+        string argument,
+        string types
+    )
+    {
+        string source = $$"""
+            var trace = new MemoryTrace("test");
+            var holder = {{holder}};
+            holder.Add({{argument}});
+            long held = trace.TotalBytes;
+            holder.Drop();
+            return trace.TotalBytes == 0 ? (int)held : -1;
+            {{types}}
+            {{CodeBlock.Under($"docs/rules/{rule}.md", "Corrected").Single()}}
+            """;
+
+        MethodInfo main = ExampleRun.Load(CodeBlock.Compile(source)).EntryPoint!;
+
+        Assert.Equal(100, main.Invoke(null, [Array.Empty<string>()]));
     }
 
     [Fact]
