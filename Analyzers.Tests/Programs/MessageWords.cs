@@ -8,6 +8,16 @@ namespace MemTrace.Analyzers.Tests.Programs;
 /// <summary>Checks that what a message quotes is the user's code, and not a name from inside the analyzer.</summary>
 internal static partial class MessageWords
 {
+    /// <summary>Members of .NET and the runtime that a message may name although the program does not use them yet.</summary>
+    private static readonly string[] s_publicNames =
+    [
+        "Dispose",
+        "When",
+        "MemoryTrace.Report",
+        "CachedEntries.Dispose",
+        "EntryCache.TryCopyRange",
+    ];
+
     public static void AssertKnownToTheReader(Diagnostic finding, StoredProgram program)
     {
         string message = finding.GetMessage(CultureInfo.InvariantCulture);
@@ -23,9 +33,19 @@ internal static partial class MessageWords
 
     private static bool IsKnown(string quoted, string source) =>
         SyntaxFacts.GetKeywordKind(quoted) != SyntaxKind.None
+        || s_publicNames.Contains(quoted)
+        || IsAdvisedCall(quoted, source)
         || Letters(source).Contains(Letters(TypeOrEllipsis().Replace(quoted, "")), StringComparison.Ordinal);
 
+    /// <summary>The program lacks the call that repairs it, but must have its variables.</summary>
+    private static bool IsAdvisedCall(string quoted, string source) =>
+        AdvisedCall().Match(quoted) is { Success: true } call
+        && call.Groups["variable"].Captures.All(variable => IsKnown(variable.Value, source));
+
     private static string Letters(string code) => string.Concat(code.Where(letter => !char.IsWhiteSpace(letter)));
+
+    [GeneratedRegex(@"^(?<variable>\w+)\.(Report(\((?<variable>\w+)\))?|Dispose\(\))$")]
+    private static partial Regex AdvisedCall();
 
     [GeneratedRegex("from '[^']*'|'[^']*' stands for")]
     private static partial Regex Origin();
