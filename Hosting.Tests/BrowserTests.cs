@@ -3,6 +3,7 @@ using PuppeteerSharp;
 
 namespace MemTrace.Hosting.Tests;
 
+[LongTest]
 public sealed class BrowserTests : HostTest
 {
     private const int PhoneWidth = 360;

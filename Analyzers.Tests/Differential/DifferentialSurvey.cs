@@ -5,7 +5,7 @@ namespace MemTrace.Analyzers.Tests.Differential;
 /// <summary>A long differential run that measures rates. It runs only when it is asked for.</summary>
 public sealed class DifferentialSurvey(ITestOutputHelper output)
 {
-    [Fact(Explicit = true)]
+    [Fact(Explicit = true), LongTest]
     public async Task ManyPrograms_GetNoFalseWarning_AndFewFaultsAreSilent()
     {
         var programs = SurveyPrograms.Generate(defaultCount: 20_000);

@@ -5,7 +5,7 @@ namespace MemTrace.Analyzers.Tests.Differential;
 /// <summary>A long run of <see cref="FixedProgramTests"/> that measures rates. It runs only when it is asked for.</summary>
 public sealed class FixSurvey(ITestOutputHelper output)
 {
-    [Fact(Explicit = true)]
+    [Fact(Explicit = true), LongTest]
     public async Task ManyPrograms_AreNotBrokenByAFix()
     {
         var tally = new FixTally();

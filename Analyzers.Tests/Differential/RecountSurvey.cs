@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Differential;
 /// <summary>Compares findings and fixes with a recount, for many seeds. It runs only when it is asked for.</summary>
 public sealed class RecountSurvey(ITestOutputHelper output)
 {
-    [Fact(Explicit = true)]
+    [Fact(Explicit = true), LongTest]
     public async Task ManyEngines_GetNoFalseWarning_AndNoWrongFix()
     {
         DirectoryInfo? folder = Environment.GetEnvironmentVariable("MEMTRACE_SURVEY_OUTPUT") is { } path

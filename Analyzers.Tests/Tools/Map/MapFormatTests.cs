@@ -52,7 +52,7 @@ public sealed class MapFormatTests
         Assert.Contains("""| counted | \</template\>\<b\>"a\|b"\`\] 199 |""", markdown);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Page_ShowsAChainOnAClick_Filters_AndKeepsNamesAsText()
     {
         await using var browser = await Chromium.LaunchAsync(width: 360);

@@ -147,7 +147,7 @@ public sealed class HeapReportTests
     public void GeneratedName_GivesItsMember(string generated, string member) =>
         Assert.Equal(member, CompilerNames.MemberIn(generated));
 
-    [Fact]
+    [Fact, LongTest]
     public async Task Page_HasBarsLargestFirst_AndKeepsNamesAsText()
     {
         const string Markup = "</template><b>\"x\"\e";
