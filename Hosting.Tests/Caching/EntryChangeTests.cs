@@ -109,7 +109,7 @@ public sealed class EntryChangeTests : CacheTest
         Assert.Equal("old", Cache.Get("key"));
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData(false)]
     [InlineData(true)]
     public void RacingWrites_LeaveEachKeyChargedForItsLastValue(bool tracksStatistics)

@@ -8,7 +8,7 @@ namespace MemTrace.Hosting.Tests;
 [Collection(nameof(HeapTests))]
 public sealed class HeapTests : CacheTest
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]

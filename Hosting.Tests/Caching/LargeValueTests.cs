@@ -75,7 +75,7 @@ public sealed class LargeValueTests : CacheTest
         Assert.InRange(Root.PeakBytes, 105_000_000, 107_000_000);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void FastWritesOfLongChains_StayNearTheLimit()
     {
         Root.LimitBytes = 15_000_000;
@@ -100,7 +100,7 @@ public sealed class LargeValueTests : CacheTest
         Assert.InRange(Root.PeakBytes, 2_400_000, 5_000_000);
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData(16, CacheItemPriority.Normal, 4)]
     [InlineData(16, CacheItemPriority.NeverRemove, 8)]
     [InlineData(64, CacheItemPriority.Normal, 8)]

@@ -14,7 +14,7 @@ public sealed class MemoryCacheTests : HostTest
 
     private IMemoryCache Cache => App.Services.GetRequiredService<IMemoryCache>();
 
-    [Fact]
+    [Fact, LongTest]
     public async Task UnderLoad_ItStaysWithinTheLimit_AndThePageShowsItsEvictions()
     {
         await StartAsync("TraceLimit=1MB CheckInterval=00:00:00.01", app =>

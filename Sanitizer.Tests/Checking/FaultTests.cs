@@ -17,7 +17,7 @@ public sealed class FaultTests : LedgerFixture
         Assert.Equal([new Fault(FaultKind.SecondReturn, RentSite, ReturnSite, OtherReturnSite)], Faults());
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void ArrayThatLeftTheQuarantine_HasBothFaultsFound()
     {
         byte[] array = Rent();

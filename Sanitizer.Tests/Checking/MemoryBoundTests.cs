@@ -5,7 +5,7 @@ namespace MemTrace.Sanitizer.Tests.Checking;
 
 public sealed class MemoryBoundTests : LedgerFixture
 {
-    [Theory]
+    [Theory, LongTest]
     [InlineData(16, Quarantine.MaxArrays)]
     [InlineData(Quarantine.MaxBytes / 4, 4)]
     public void Quarantine_ReleasesItsOldestArray(long length, int capacity)
@@ -27,7 +27,7 @@ public sealed class MemoryBoundTests : LedgerFixture
         Assert.False(oldest.IsAlive);
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void LeakedRentals_AreDroppedDuringTheRun()
     {
         // A rental keeps the name of its test alive. After a sweep, only a sample does.
