@@ -36,7 +36,7 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
         )
         {
             NextStep =
-                "To check it again, remove its suppression or its entry in MemTrace.Baseline.cs. Generated code is never checked.",
+                "If it is a large field that nothing counts, 'memtrace fix --measured' adds a call of MemoryTrace.Watch. To check it again, remove its suppression or its entry in MemTrace.Baseline.cs. Generated code is never checked.",
         };
 
     public static MapState Tracked { get; } =
