@@ -21,7 +21,7 @@ public sealed class BudgetFixTests
     private const string QueryLease = "using (budget.Lease(Area.Query, 8)) { }";
     private const string BackupLease = "using (budget.Lease(Area.Backup, 8)) { }";
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("", "budget.Charge(bytes: 8, area: Area.Backup); budget.Release(8, Area.Backup);", "Area.Backup")]
     [InlineData("", "using (budget.Lease(Home, 8)) { }", "Home")]
     [InlineData("", "GC.KeepAlive(Area.Backup);", "Area.Backup")]
@@ -38,7 +38,7 @@ public sealed class BudgetFixTests
         Assert.Equal(0, await run.EndAsync());
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData(QueryLease + BackupLease)]
     [InlineData("")]
     public async Task SeveralCategories_AreOfferedOnlyInTheEditor(string otherMember)

@@ -15,7 +15,7 @@ public sealed class OwnCacheFixTests
 
     public static TheoryData<FixCase> Unsafe => FixCases.Of("OwnCacheUnsafe");
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Fixable))]
     public async Task OneRun_CorrectsTheCount_AndKeepsTheResults(FixCase named)
     {

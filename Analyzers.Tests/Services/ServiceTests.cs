@@ -10,7 +10,7 @@ public sealed class ServiceTests(ITestOutputHelper output)
 {
     public static TheoryData<string> Names => ["Agent", "Broker", "Gateway"];
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Names))]
     public async Task CorrectService_GetsNoWarning(string name) =>
         Assert.DoesNotContain(await FindingsAsync(Service.Read(name).Source), finding => IsWarning(finding.Rule));
