@@ -26,10 +26,13 @@ internal sealed class CollectionCounts
         _ofInserted = Follow(place => Graphs.Closure(InsertionsInto(place), Ingredients));
     }
 
-    public Count? Of(AccessSlot place) =>
-        SubtractionOf(place)
-        ?? AdditionsOf(place).FirstOrDefault(addition => !IsForAnother(addition, place))
-        ?? TotalOf(place);
+    public Count? Of(AccessSlot place) => UpdatesOf(place).FirstOrDefault() ?? TotalOf(place);
+
+    /// <summary>The subtractions of what leaves the collection. If it has none, the additions of what enters it.</summary>
+    public IEnumerable<Count> UpdatesOf(AccessSlot place) =>
+        SubtractionOf(place) is null
+            ? AdditionsOf(place).Where(addition => !IsForAnother(addition, place))
+            : _ofContent.OfContent(place).Where(count => count.IsEnd);
 
     /// <summary>Each count that gets a size from the collection, also one that does not cover it.</summary>
     public IEnumerable<Count> AllOf(AccessSlot place) => _ofContent.OfContent(place).Concat(AdditionsOf(place));

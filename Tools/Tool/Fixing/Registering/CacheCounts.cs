@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Collections;
 using MemTrace.Analyzers.Holders.Graph;
@@ -50,7 +51,8 @@ internal sealed class CacheCounts
     private CacheCount Of(List<AccessSlot> storage)
     {
         var counted = storage.Find(slot => CounterOf(slot) is not null);
-        var counter = counted is null ? SpareCounterBeside(storage[0]) : CounterOf(counted);
+        var counter = TotalThatIncludes(storage)
+            ?? (counted is null ? SpareCounterBeside(storage[0]) : CounterOf(counted));
         var isInTrace =
             (counter is not null && (IsOfRuntime(counter) || _traceInputs.Has(counter)))
             || storage.SelectMany(_counts.AllOf).Any(count => IsOfRuntime(count.Counter));
@@ -65,6 +67,23 @@ internal sealed class CacheCounts
             isCharged && !isInTrace ? null : counter,
             isInTrace
         );
+    }
+
+    /// <summary>
+    /// A cache can count each entry twice: in a counter by which it evicts, and in the program's budget or total.
+    /// The trace must get those bytes only through the latter.
+    /// </summary>
+    private ISymbol? TotalThatIncludes(List<AccessSlot> storage)
+    {
+        var counters = (
+            from slot in storage
+            from count in _counts.UpdatesOf(slot)
+            where SymbolFacts.Same(count.Function.Symbol.ContainingType, slot.Field!.ContainingType)
+            select PlaceSymbols.AsWritten(count.Counter)
+        ).ToList();
+        return counters.Find(_traceInputs.Has) ?? counters.Find(IsBudget);
+
+        bool IsBudget(ISymbol counter) => counter is IMethodSymbol && !_pins.IsUnpinning(counter);
     }
 
     private ISymbol? CounterOf(AccessSlot field) =>
