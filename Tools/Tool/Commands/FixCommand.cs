@@ -52,7 +52,7 @@ internal sealed class FixCommand : Command, IHasHelp
     public (string Success, string? Findings, string NotChecked) ExitCodes =>
         (
             "Nothing is left to fix.",
-            "A warning is left. With --measured, a large field is left.",
+            "A warning is left. With --measured, a large holder other than a cache is left.",
             "An argument is wrong, a project could not be checked, or nothing is annotated."
         );
 
