@@ -17,11 +17,9 @@ public sealed class FixedOperationTests
 
     public static TheoryData<string, string, bool> Changes =>
         [
-            .. LongTests.Sample(
-                from hasEntries in (bool[])[false, true]
-                from change in s_changes
-                select (change.Collection.Name, change.Call.Name, hasEntries)
-            ),
+            .. from hasEntries in (bool[])[false, true]
+            from change in s_changes
+            select (change.Collection.Name, change.Call.Name, hasEntries),
         ];
 
     [Fact]
@@ -32,7 +30,7 @@ public sealed class FixedOperationTests
                 .Except(KnownTypes.RowsOf(s_changes.Select(change => change.Call.Method)))
         );
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Changes))]
     public Task Fix_DoesNoHarm(string collection, string member, bool hasEntries) =>
         IsRepairedAsync(collection, member, hasEntries);

@@ -35,6 +35,25 @@ public sealed class ConfigurationExampleTests
             public interface PageCache { bool TryGet(int id, out byte[] page); }
             public interface Budget { void Charge(long bytes); void Refund(long bytes); }
 
+            public sealed class BlockCache
+            {
+                private readonly Dictionary<int, byte[]> _blocks = [];
+
+                public void Read(int id, byte[] buffer) => _blocks[id].CopyTo(buffer, 0);
+            }
+
+            public sealed class Backlog(BlockCache cache)
+            {
+                private readonly Queue<byte[]> _filled = []; // MT1010
+
+                public void Add(int id, int length)
+                {
+                    var buffer = new byte[length];
+                    cache.Read(id, buffer);
+                    _filled.Enqueue(buffer);
+                }
+            }
+
             public sealed class Outbox(PageCache cache, Budget budget)
             {
                 private readonly Queue<byte[]> _counted = [];

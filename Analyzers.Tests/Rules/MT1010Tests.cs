@@ -79,7 +79,7 @@ public sealed class MT1010Tests
         return FixTest.VerifyNoneAsync("MT1010", item.Sources[0] + Library);
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("_ = peer.WriteAsync(_items.Dequeue());")]
     [InlineData("byte[]? next; while (_items.TryDequeue(out next)) await peer.WriteAsync(next);")]
     [InlineData(

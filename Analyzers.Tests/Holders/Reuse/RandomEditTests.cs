@@ -142,7 +142,7 @@ public sealed partial class RandomEditTests
     }
 
     /// <summary>The stored programs reach each part of the analysis, so this shows a read that the footprint lacks.</summary>
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Programs))]
     public void TypingABodyOfAStoredProgram_GivesTheResultOfAFreshRun(string name)
     {
