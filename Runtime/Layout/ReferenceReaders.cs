@@ -45,6 +45,18 @@ internal static class ReferenceReaders
         return method.CreateDelegate<ReferenceReader>();
     }
 
+    /// <summary>The field of each reference that the reader of a class passes on, in that order. A struct can have several.</summary>
+    public static IEnumerable<FieldInfo> FieldsInOrder(Type type) =>
+        ReferenceFields(type).SelectMany(field => Enumerable.Repeat(field, CountReferences(field.FieldType)));
+
+    private static int CountReferences(Type type) => type.IsValueType ? RepeatsOf(type) * FieldsInOrder(type).Count() : 1;
+
+    private static int RepeatsOf(Type type) =>
+        type.IsValueType ? type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1 : 1;
+
+    private static IEnumerable<FieldInfo> ReferenceFields(Type type) =>
+        HeapLayout.FieldsOf(type).Where(field => HeapLayout.HasReferences(field.FieldType));
+
     // Replaces the array on the stack with the address of the element. Unlike ldelema, it works for any rank.
     private static void EmitElementAddress(ILGenerator il, Type element)
     {
@@ -62,8 +74,8 @@ internal static class ReferenceReaders
     // Takes an object, or the address of a struct, from the stack.
     private static void EmitFields(ILGenerator il, Type type)
     {
-        int repeats = type.IsValueType ? type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1 : 1;
-        foreach (FieldInfo field in HeapLayout.FieldsOf(type).Where(field => HeapLayout.HasReferences(field.FieldType)))
+        int repeats = RepeatsOf(type);
+        foreach (FieldInfo field in ReferenceFields(type))
         {
             for (int index = 0; index < repeats; index++)
             {

@@ -22,6 +22,7 @@ namespace MemTrace;
 /// <item><term><c>memtrace.pressure.evicted</c></term><description>The bytes that evictions freed, by the root's <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.measure.usage</c>, <c>memtrace.measure.limit</c>, <c>memtrace.measure.deciding</c></term><description>The bytes of each <see cref="MemoryMeasure"/>, and 1 for the one that decides the level, by <c>measure</c> and the root's <c>trace</c>.</description></item>
 /// <item><term><c>memtrace.incomplete</c></term><description>1 if a gauge or a watched field could not be read in full, and otherwise 0, by <c>trace</c>. It has series once the tree has had a registration.</description></item>
+/// <item><term><c>memtrace.holder.usage</c></term><description>The bytes of the 20 largest holders of <see cref="MemoryTrace.LastRecount"/>, and of all <c>other</c> ones, by <c>holder</c> and the root's <c>trace</c>.</description></item>
 /// </list>
 /// The attribute <c>trace</c> is the path from the root, with a backslash before each slash or backslash in a child's name. Nodes further
 /// down than the depth, and nodes beyond <see cref="MaxNodes"/>, count at the node above them.
@@ -39,6 +40,7 @@ public sealed class MemoryTraceMetrics : IDisposable
     private const string LongestStall = "memtrace.reservations.longest_stall";
     private const string IncompleteName = "memtrace.incomplete";
     private const int DefaultMaxNodes = 250;
+    private const int MaxHolders = 20;
 
     private readonly Meter _meter;
     private readonly string _rootName;
@@ -79,6 +81,7 @@ public sealed class MemoryTraceMetrics : IDisposable
         AddCounter("memtrace.reservations.canceled", events => events.Canceled, "{request}", "Requests that were canceled while they waited.");
         AddCounter("memtrace.pools.leaks", events => events.CollectedBuffers, "{buffer}", "Rented buffers that were garbage collected without a return.");
         _meter.CreateObservableGauge(IncompleteName, Incomplete, "{node}", "1 if a gauge or a watched field could not be read in full, otherwise 0.");
+        _meter.CreateObservableUpDownCounter("memtrace.holder.usage", Holders, "By", "Bytes that the roots of WatchAll hold, by holder.");
         if (pressure is null) return;
         _meter.CreateObservableUpDownCounter("memtrace.limit", () => OfPressure(guard => guard.LimitBytes), "By", "Bytes that may be in use.");
         _meter.CreateObservableCounter("memtrace.rejections", () => OfPressure(guard => guard.Rejections), "{request}", "Requests that were turned away for want of memory.");
@@ -152,6 +155,13 @@ public sealed class MemoryTraceMetrics : IDisposable
 
     private IEnumerable<Measurement<long>> Incomplete() =>
         _scrape is { HasRegistrations: true } ? Each(IncompleteName, node => node.Reading.Claims.IsIncomplete ? 1L : 0L) : [];
+
+    private IEnumerable<Measurement<long>> Holders() =>
+        _scrape?.LastRecount is { Holders: var holders }
+            ? holders.Take(MaxHolders).Select(holder => OfHolder(holder.Name, holder.Bytes)).Append(OfHolder("other", holders.Skip(MaxHolders).Sum(holder => holder.Bytes)))
+            : [];
+
+    private Measurement<long> OfHolder(string name, long bytes) => new(bytes, new("holder", name), new("trace", _rootName));
 
     private IEnumerable<Measurement<T>> Each<T>(string instrument, Func<NodeMetrics, T> select)
         where T : struct =>

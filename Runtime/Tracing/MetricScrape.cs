@@ -21,6 +21,8 @@ internal sealed class MetricScrape(MetricSeries series)
     /// <inheritdoc cref="MetricSeries.HasRegistrations"/>
     public bool HasRegistrations => series.HasRegistrations;
 
+    public MemoryRecount? LastRecount => series.LastRecount;
+
     /// <summary>The result must not be changed.</summary>
     public List<NodeMetrics> Read(string instrument, int maxNodes, int maxSeries = SeriesBudget.DefaultMaxSeries)
     {

@@ -17,6 +17,8 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
     /// <summary>Whether the tree has had a gauge or a watched field. Any thread may ask.</summary>
     public bool HasRegistrations => root.EnsureTree().Samplers is not null;
 
+    public MemoryRecount? LastRecount => root.LastRecount;
+
     /// <summary>Walks the tree once.</summary>
     public List<NodeMetrics> Read(int maxNodes, int maxSeries)
     {

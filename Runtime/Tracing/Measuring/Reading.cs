@@ -9,6 +9,8 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
 
     public Registration<TValue>[] Registrations => registrations;
 
+    public long Number => number;
+
     /// <summary>The bytes that were still charged for owners which it has found collected.</summary>
     public long DeadOwnerBytes { get; private set; }
 

@@ -56,6 +56,14 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
+    /// <summary>The bytes that are charged at a node and below, without those of <see cref="MemoryTrace.WatchAll"/>.</summary>
+    public long SumBytes(MemoryTrace node)
+    {
+        lock (_lock)
+            return _all.Where(one => !one.IsRoot && !one.Node.IsRemoved && node.Contains(one.Node))
+                .Aggregate(0L, static (sum, one) => Saturating.Add(sum, one.Bytes));
+    }
+
     public void Add(Registration<TValue> registration)
     {
         lock (_lock)

@@ -6,9 +6,6 @@ internal sealed class TreeWalk
     /// <summary>The budget of each field.</summary>
     public const int MaxObjects = 1 << 27;
 
-    // Each blocking full collection ends an attempt. The one after these goes by identity, which nothing ends.
-    private const int AttemptsByAddress = 2;
-
     private static readonly WatchKind[] s_order = [WatchKind.CountedCache, WatchKind.Cache, WatchKind.Holder];
 
     private readonly VisitedSet _visited = new();
@@ -34,8 +31,7 @@ internal sealed class TreeWalk
             _owners.AddRange(fields);
             for (int attempt = 0; attempt == 0 || _visited.IsStale(); attempt++)
             {
-                _visited.Clear();
-                _visited.MayUseAddresses = attempt < AttemptsByAddress && AddressMarks.AreSupported;
+                _visited.BeginAttempt(attempt);
                 foreach (object value in counted.Where(_visited.Add))
                     _walk.Measure(value, owner: null);
                 foreach (WatchKind kind in s_order)

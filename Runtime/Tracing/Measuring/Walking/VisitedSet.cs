@@ -13,6 +13,9 @@ internal sealed class VisitedSet
     // Bounds the search for promoted objects, so that a walk takes linear time however often the collector runs.
     private const int ChecksPerAddition = 8;
 
+    // Each blocking full collection ends an attempt. The one after these goes by identity, which nothing ends.
+    private const int AttemptsByAddress = 2;
+
     private readonly IdentitySet _byIdentity = new();
     private AddressMarks? _idleMarks;
 
@@ -26,6 +29,13 @@ internal sealed class VisitedSet
 
     /// <summary>False keeps the set valid beside any collection. Set it while the set is empty.</summary>
     public bool MayUseAddresses { get; set; }
+
+    /// <summary>Empties the set for a reading that has become stale so many times.</summary>
+    public void BeginAttempt(int attempt)
+    {
+        Clear();
+        MayUseAddresses = attempt < AttemptsByAddress && AddressMarks.AreSupported;
+    }
 
     /// <returns>False if the set already has the object.</returns>
     public bool Add(object value)

@@ -1,0 +1,48 @@
+using System.Collections;
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+
+namespace MemTrace;
+
+/// <summary>A class of the program. Its fields name rows if it has few objects, which are then taken for long-lived. Immutable.</summary>
+/// <param name="Fields">One for each reference that the reader of the class passes on.</param>
+/// <param name="MaxObjects">With more objects, the class is data.</param>
+/// <param name="IsInner">Whether it is a part of what holds it. It then names a row only if no field above it can.</param>
+/// <param name="IsCache">Whether it has its bytes before other holders.</param>
+internal sealed record HolderClass((string Name, bool IsCollection)[] Fields, int MaxObjects, bool IsInner, bool IsCache)
+{
+    private const int MaxWithCollection = 16;
+
+    /// <summary>Null unless it is a class that the user has written.</summary>
+    [RequiresDynamicCode("Describes a compiled reader.")]
+    public static HolderClass? Of(Type type)
+    {
+        if (type.IsArray || type.IsValueType || HolderNames.IsGenerated(type) || !Assemblies.IsOwn(type))
+            return null;
+
+        FieldInfo[] fields = [.. ReferenceReaders.FieldsInOrder(type)];
+        Type[] contents = [.. fields.Distinct().Select(field => field.FieldType).Where(one => !IsAccessory(one))];
+        bool wrapsOneCollection = contents is [var only] && (only.IsArray || IsCollection(only));
+        return new(
+            Array.ConvertAll(fields, field => (HolderNames.OfField(field, type), IsCollection(field.FieldType))),
+            contents.Any(IsCollection) ? MaxWithCollection : 1,
+            IsInner: wrapsOneCollection || type.IsNested || IsCollection(type),
+            CacheClasses.Includes(type)
+        );
+    }
+
+    // A string or an array of numbers is one value.
+    private static bool IsCollection(Type type) =>
+        type.IsArray
+            ? HeapLayout.HasReferences(type.GetElementType()!)
+            : (type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable)))
+                || type.Namespace is "System.Threading.Channels" or "System.IO.Pipelines";
+
+    // What a wrapper needs beside its collection: a lock, a name, a callback or a comparer.
+    private static bool IsAccessory(Type type) =>
+        type == typeof(object)
+        || type == typeof(string)
+        || type.Namespace == "System.Threading"
+        || type.IsAssignableTo(typeof(Delegate))
+        || type.Name is "IComparer`1" or "IEqualityComparer`1";
+}

@@ -1,0 +1,22 @@
+namespace MemTrace;
+
+/// <summary>The order in which the holders of a recount get their objects. An object stays with the first that reaches it.</summary>
+internal enum Turn
+{
+    /// <summary>Long-lived objects list their fields, so that all of those are known before one is walked.</summary>
+    Holders,
+
+    EntryCaches,
+    Copies,
+    PayloadTables,
+
+    /// <summary>The fields of annotated caches.</summary>
+    Caches,
+
+    Fields,
+    Services,
+    Awaits,
+
+    /// <summary>Pools, waiters, and the collections that only the framework's services keep.</summary>
+    Rest,
+}
