@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Reflection;
+using System.Reflection.Emit;
 using PuppeteerSharp;
 
 namespace MemTrace.Hosting.Tests;
@@ -87,6 +89,36 @@ public sealed class BrowserTests : HostTest
     }
 
     [Fact]
+    public async Task Page_WithWatchedRoots_HasTheirHoldersAsBars_AndNamesStayText()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
+        await StartAsync("SampleInterval=01:00:00");
+        var outbox = new Outbox();
+        Type odd = TypeWithAStaticBuffer("x<b>y</b>" + new string('z', 100));
+        IDisposable watch = Root.WatchAll(outbox, odd);
+        Root.Measure();
+        App.Services.GetRequiredService<MemoryHistory>().Record();
+        outbox.Add(1 << 20);
+        Root.Measure();
+        GC.Collect();
+
+        IPage page = await OpenAsync(browser);
+
+        await ShowsAsync(page, "#holders li", "Outbox._unsent+1.0 MiB");
+        await ShowsAsync(page, "#holders", "x<b>y</b>");
+        await ShowsAsync(page, "#roots", "2 roots are left");
+        await ShowsAsync(page, "#roots", "was outside the roots. To see what is outside, run memtrace measure.");
+        Assert.True(await page.EvaluateExpressionAsync<bool>("document.querySelector('#holders .growth').offsetWidth > 200"));
+        Assert.Empty(await page.QuerySelectorAllAsync("b"));
+        Assert.Equal(PhoneWidth, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
+
+        watch.Dispose();
+        await ShowsAsync(page, "#roots", "No root is left");
+        Assert.Empty(_errors);
+        GC.KeepAlive(outbox);
+    }
+
+    [Fact]
     public async Task Page_WithAnEntryCache_NamesOnlyThePartsInUse()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
@@ -133,6 +165,18 @@ public sealed class BrowserTests : HostTest
         Assert.Equal(["n20 20 B"], await VisibleAsync(page, "#nodes .legend > :has(.node1)"));
         Assert.Equal(["__proto__ 100 B"], await VisibleAsync(page, "#nodes .legend > :has(.node8)"));
         Assert.Equal(["n20"], await VisibleAsync(page, "#tree ul li:has(.node1) a"));
+    }
+
+    private static Type TypeWithAStaticBuffer(string name)
+    {
+        TypeBuilder builder = AssemblyBuilder
+            .DefineDynamicAssembly(new("Odd"), AssemblyBuilderAccess.Run)
+            .DefineDynamicModule("Odd")
+            .DefineType(name);
+        builder.DefineField("Bytes", typeof(byte[]), FieldAttributes.Public | FieldAttributes.Static);
+        Type type = builder.CreateType();
+        type.GetField("Bytes")!.SetValue(null, new byte[1000]);
+        return type;
     }
 
     private static Task ShowsAsync(IPage page, string selector, string text) =>

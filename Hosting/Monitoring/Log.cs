@@ -194,7 +194,8 @@ internal static partial class Log
         21,
         LogLevel.Warning,
         "A gauge or a watched field of '{Node}' could not be read in full, so limits may not see its bytes. "
-            + "Check that its function neither throws nor waits. This is logged once for each node."
+            + "Check that its function neither throws nor waits. With WatchAll, the trace's LastRecount has the reason. "
+            + "This is logged once for each node."
     )]
     public static partial void NodeIncomplete(this ILogger logger, string node);
 }

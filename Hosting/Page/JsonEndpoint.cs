@@ -53,7 +53,8 @@ internal sealed class JsonEndpoint(
             [.. measures.Select(RowOf)],
             [.. stalled.Select(RowOf)],
             [.. node.FindCaches().Select(RowOf)],
-            new EvictionTotals(pressure.Evictions, pressure.EvictedBytes)
+            new EvictionTotals(pressure.Evictions, pressure.EvictedBytes),
+            history.SummarizeRecount()
         );
         return Results.Json(report, ReportJsonContext.Default.MemoryReport);
     }

@@ -9,10 +9,17 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
 
     private readonly ConcurrentQueue<MemorySample> _samples = new();
     private volatile bool _isEnabled;
+    private volatile LiveHeap? _liveHeap;
 
     public void Enable() => _isEnabled = true;
 
     public MemorySample[] ToArray() => _samples.ToArray();
+
+    /// <summary>Null unless the trace watches roots.</summary>
+    public RecountSummary? SummarizeRecount() =>
+        trace.LastRecount is { } recount
+            ? RecountSummary.Of(recount, _samples.FirstOrDefault(sample => sample.Holders is not null), UpdateLiveHeap(recount))
+            : null;
 
     public void Record()
     {
@@ -22,5 +29,9 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
         if (_samples.Count == Capacity)
             _samples.TryDequeue(out _);
         _samples.Enqueue(MemorySample.Now(trace, pressure));
+        if (trace.LastRecount is { } recount)
+            UpdateLiveHeap(recount);
     }
+
+    private LiveHeap? UpdateLiveHeap(MemoryRecount recount) => _liveHeap = LiveHeap.Update(_liveHeap, recount.HeldBytes);
 }

@@ -22,7 +22,8 @@ internal sealed record MemoryReport(
     MeasureRow[] Measures,
     StallRow[] Stalls,
     CacheRow[] Caches,
-    EvictionTotals Evictions
+    EvictionTotals Evictions,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RecountSummary? Recount
 );
 
 internal sealed record MeasureRow(MemoryMeasureKind Kind, long UsedBytes, long? LimitBytes);
@@ -36,16 +37,21 @@ internal sealed record MemorySample(
     long HeapBytes,
     long UsedBytes,
     MemoryTraceStatistics Trace,
-    NodeSizes Nodes
+    NodeSizes Nodes,
+    [property: JsonIgnore] RecountedHolder[]? Holders
 )
 {
+    // The history must stay small. A holder that was not among so many is taken to have been empty.
+    private const int MaxHolders = 50;
+
     public static MemorySample Now(MemoryTrace root, MemoryPressure pressure) =>
         new(
             DateTimeOffset.UtcNow,
             new GarbageCollectorMemoryUsage().Read().UsedBytes,
             pressure.UsedBytes,
             root.GetStatistics(),
-            NodeSizes.Of(root)
+            NodeSizes.Of(root),
+            root.LastRecount?.Holders.Take(MaxHolders).ToArray()
         );
 }
 

@@ -20,11 +20,15 @@
  *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null,
  *   estimatedBytes: number | null }} CacheRow
  * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
+ * @typedef {{ name: string, bytes: number, bufferBytes: number, growthBytes: number }} HolderRow
+ * @typedef {{ roots: number, heldBytes: number, countedBytes: number, isIncomplete: boolean, holders: HolderRow[],
+ *   omittedCount: number, omittedBytes: number, growthSince: string | null,
+ *   liveHeap: { bytes: number, outsideBytes: number } | null }} Recount
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
  *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
  *   waiting: HolderList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
- *   evictions: { count: number, bytes: number } }} MemoryReport
+ *   evictions: { count: number, bytes: number }, recount?: Recount }} MemoryReport
  */
 
 /** @typedef {Node | string} Content */
@@ -45,7 +49,7 @@ const meanings = {
     reserved: "Reservations",
     rented: "Buffers from traced pools",
     added: "Bytes that were added as a number",
-    measured: "Gauges and watched fields, at their last reading",
+    measured: "Gauges, watched fields and watched roots, at their last reading",
 };
 const parts = Object.keys(meanings);
 
@@ -291,6 +295,11 @@ function bar(node, path, fullBytes) {
               ...node.children.map((child) => ({ style: styleOf(child.name), bytes: child.totalBytes })),
               { style: "other", bytes: node.own.totalBytes + node.omittedBytes },
           ];
+    return segmentedBar(shares, fullBytes);
+}
+
+/** @type {(shares: { style: string, bytes: number }[], fullBytes: number) => Element} */
+function segmentedBar(shares, fullBytes) {
     const segments = shares.map(({ style, bytes }) => {
         const segment = element("span", { class: style });
         segment.style.width = `${(100 * bytes) / fullBytes}%`;
@@ -316,7 +325,7 @@ function treeItem(node, path, fullBytes, namedParts) {
         ),
         bar(node, path, fullBytes),
         small(own.map(({ name, bytes }) => `${name} ${size(bytes)}`).join(", ")),
-        node.isIncomplete ? element("div", { class: "High" }, "Incomplete: a gauge or watched field was not read in full") : "",
+        node.isIncomplete ? element("div", { class: "High" }, "Incomplete: a gauge, watched field or root was not read in full") : "",
         element("ul", {}, ...children),
     );
 }
@@ -391,6 +400,47 @@ function cacheItem(cache, node) {
     return element("li", {}, row(node, size(cache.bytes)), small(content), small(evictionsOf(cache)));
 }
 
+/**
+ * The end of the bar, in another color, is what the holder has gained.
+ * @type {(holder: HolderRow, fullBytes: number) => Element}
+ */
+function recountItem({ name, bytes, growthBytes }, fullBytes) {
+    const gain = Math.max(0, growthBytes);
+    const growth = growthBytes ? small(`${gain ? "+" : "−"}${size(Math.abs(growthBytes))}\u2002`) : "";
+    const shares = [
+        { style: "trace", bytes: bytes - gain },
+        { style: "growth", bytes: gain },
+    ];
+    return element("li", {}, row(name, element("span", {}, growth, size(bytes))), segmentedBar(shares, fullBytes));
+}
+
+/** @type {(recount: Recount) => Content[]} */
+function describeRoots({ roots, heldBytes, countedBytes, isIncomplete, growthSince, liveHeap }) {
+    return [
+        isIncomplete ? element("span", { class: "High" }, "Incomplete: the walk has missed a part. ") : "",
+        roots
+            ? `${count(roots, "root is left, and holds", "roots are left, and hold")} ${size(heldBytes)}. `
+            : "No root is left: all were garbage collected or unregistered. ",
+        `The rest of the trace counts ${size(countedBytes)}. `,
+        growthSince ? `Growth is since ${new Date(growthSince).toLocaleTimeString()}. ` : "",
+        liveHeap
+            ? `At the last full collection, ${size(liveHeap.outsideBytes)} of the live heap's ${size(liveHeap.bytes)} was outside the roots. `
+            : "The live heap is not known before the first full collection. ",
+        "To see what is outside, run ",
+        element("code", {}, "memtrace measure"),
+        ".",
+    ];
+}
+
+/** @type {(recount: Recount) => void} */
+function showRecount(recount) {
+    const { holders, omittedCount, omittedBytes } = recount;
+    const rest = element("li", {}, row(count(omittedCount, "more holder", "more holders"), size(omittedBytes)));
+    fill("holders", [...holders.map((holder) => recountItem(holder, holders[0].bytes)), omittedCount ? rest : ""]);
+    fill("roots", describeRoots(recount));
+    reveal("holders", true);
+}
+
 /** @type {(report: MemoryReport, path: string[]) => void} */
 function show(report, path) {
     document.title = byId("title").textContent = `Memory of ${report.name}`;
@@ -400,6 +450,7 @@ function show(report, path) {
         (trace) => trace.reservedBytes + trace.waitingRequests + trace.refusedRequests + trace.canceledRequests > 0,
     );
     showFigures(report, hasRequests);
+    if (report.recount) showRecount(report.recount);
     showNodes(report);
     showParts(report, usedParts);
     showProcess(report);

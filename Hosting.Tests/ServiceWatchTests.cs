@@ -1,0 +1,135 @@
+using System.Text.Json.Nodes;
+using System.Threading.Channels;
+using Microsoft.Extensions.Caching.Memory;
+
+namespace MemTrace.Hosting.Tests;
+
+public sealed class ServiceWatchTests : HostTest
+{
+    private const int Size = 1 << 22;
+
+    public ServiceWatchTests() => Builder.Services.AddSingleton<Outbox>();
+
+    private Outbox Outbox => App.Services.GetRequiredService<Outbox>();
+
+    [Fact]
+    public async Task WithoutTheOption_NothingIsWalkedOrShown()
+    {
+        await StartAsync();
+        Outbox.Add(Size);
+
+        Root.Measure();
+
+        Assert.Equal((0, null), (Root.TotalBytes, Root.LastRecount));
+        Assert.False((await ReportAsync()).AsObject().ContainsKey("recount"));
+    }
+
+    [Fact]
+    public async Task Option_NamesTheFieldOfASingleton_AndCreatesNoService()
+    {
+        int created = 0;
+        Builder.Services.AddSingleton(_ => new Version(1, created++));
+        await StartAsync("WatchesServices=true");
+        Outbox.Add(Size);
+
+        await UntilAsync(() => Root.TotalBytes > Size);
+
+        MemoryRecount recount = Root.LastRecount!;
+        Assert.Equal(("Outbox._unsent", Size), (recount.Holders[0].Name, recount.Holders[0].BufferBytes));
+        Assert.Equal((false, 0), (recount.IsIncomplete, created));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task WatchedServices_ReachALimit_OnlyWithItsOption(bool limits)
+    {
+        await StartAsync($"WatchesServices=true LimitsWatchedBytes={limits} TraceLimit=4MiB RequestsCollections=false");
+        Outbox.Add(Size);
+        Root.Measure();
+        MemoryPressure pressure = App.Services.GetRequiredService<MemoryPressure>();
+
+        await UntilAsync(() => pressure.Check() == (limits ? MemoryPressureLevel.High : MemoryPressureLevel.Normal));
+
+        Assert.Equal(limits, pressure.MustReject(1000));
+    }
+
+    [Fact]
+    public async Task DisposedHost_EndsItsWatch()
+    {
+        await StartAsync("WatchesServices=true");
+        MemoryTrace root = Root;
+        root.Measure();
+        Assert.NotEqual(0, root.TotalBytes);
+
+        await App.DisposeAsync();
+
+        Assert.Equal((0, 0), (root.TotalBytes, root.LastRecount!.RootCount));
+    }
+
+    [Fact]
+    public async Task WhatOnlyTheFrameworkKeeps_IsNoBuffer()
+    {
+        Builder.Configuration["Certificate"] = new string('x', Size);
+        Builder.Services.AddSingleton<Configured>();
+        await StartAsync();
+        await ReportAsync();
+        Configured service = App.Services.GetRequiredService<Configured>();
+
+        Assert.All(
+            [Root.Recount(App.Services), Root.Recount(service)],
+            recount =>
+            {
+                Assert.InRange(recount.HeldBytes, 2 * Size, 4 * Size);
+                recount.ThrowIfUncounted();
+            }
+        );
+    }
+
+    [Fact]
+    public async Task LibraryCollectionInTheContainer_GoesToTheFieldThatHasIt()
+    {
+        Builder.Services.AddSingleton(Channel.CreateUnbounded<byte[]>()).AddMemoryCache().AddSingleton<Relay>();
+        await StartAsync();
+        Relay relay = App.Services.GetRequiredService<Relay>();
+        relay.Queue.Writer.TryWrite(new byte[2 * Size]);
+        relay.Cache.Set(1, new byte[Size]);
+
+        Assert.Equal(
+            [("Relay.Queue", 2 * Size), ("Relay.Cache", Size)],
+            Root.Recount(App.Services).Holders.Take(2).Select(holder => (holder.Name, holder.BufferBytes))
+        );
+    }
+
+    [Fact]
+    public async Task Report_HasTheHolders_TheirGrowth_AndWhatIsOutside()
+    {
+        await StartAsync("WatchesServices=true SampleInterval=01:00:00");
+        byte[] outside = new byte[8 * Size];
+        Outbox.Add(Size);
+        Root.Measure();
+        App.Services.GetRequiredService<MemoryHistory>().Record();
+        Outbox.Add(2 * Size);
+        Root.Measure();
+        GC.Collect();
+
+        JsonNode recount = (await ReportAsync())["recount"]!;
+
+        JsonNode first = recount["holders"]![0]!;
+        Assert.Equal(("Outbox._unsent", 2 * Size + 24), ((string?)first["name"], (long)first["growthBytes"]!));
+        Assert.Equal(1, (int)recount["roots"]!);
+        Assert.InRange((long)recount["liveHeap"]!["outsideBytes"]!, 7 * Size, (long)recount["liveHeap"]!["bytes"]! - 3 * Size);
+        GC.KeepAlive(outside);
+    }
+}
+
+internal sealed class Outbox
+{
+    private readonly List<byte[]> _unsent = [];
+
+    public void Add(int bytes) => _unsent.Add(new byte[bytes]);
+}
+
+internal sealed record Relay(Channel<byte[]> Queue, IMemoryCache Cache);
+
+internal sealed record Configured(IConfiguration Configuration, ILogger<Configured> Logger, IServiceProvider Services);
