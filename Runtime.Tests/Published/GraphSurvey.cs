@@ -2,9 +2,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace MemTrace.Tests.Graphs;
 
-/// <summary>Reads seeded graphs beside each kind of collection, and compares the bytes with a plain walk by identity.</summary>
+/// <summary>Watches and recounts seeded graphs beside each kind of collection, and compares the bytes with a plain walk by identity.</summary>
 /// <remarks>It uses only the public API and C# 12, so that it also runs on .NET 8, and in a process with another collector.</remarks>
-[RequiresDynamicCode("Watches fields.")]
+[RequiresDynamicCode("Watches fields, and recounts.")]
 internal static class GraphSurvey
 {
     private const int ReadingsBesideACollection = 2;
@@ -61,16 +61,18 @@ internal static class GraphSurvey
             for (int disturbed = 0; disturbed < ReadingsBesideACollection; )
             {
                 int collections = GC.CollectionCount(0);
-                root.Measure();
+
+                // It measures the watches first.
+                long held = root.Recount(graph.Fields).HeldBytes;
                 disturbed += GC.CollectionCount(0) == collections ? 0 : 1;
-                readings.Add(Array.ConvertAll(nodes, node => node.GetStatistics().IsIncomplete ? -1 : node.TotalBytes));
+                readings.Add([.. nodes.Select(node => node.GetStatistics().IsIncomplete ? -1 : node.TotalBytes), held]);
             }
         }
 
         Array.ForEach(watches, watch => watch.Dispose());
 
         // This comes last, because its allocations would age the graph.
-        long[] expected = graph.WalkByIdentity();
+        long[] expected = [.. graph.WalkByIdentity(), graph.WalkByIdentity(chargesAll: true).Sum()];
         return readings.Find(reading => !reading.SequenceEqual(expected)) is { } wrong
             ? $"{string.Join(", ", wrong)} instead of {string.Join(", ", expected)}"
             : null;

@@ -70,6 +70,12 @@ void WatchField()
     root.Child("watched").Watch(field);
     root.Measure();
     Expect(RuntimeFeature.IsDynamicCodeSupported ? cost : -1, root.Snapshot().IsIncomplete ? -1 : root.TotalBytes, "watched");
+    var recount = root.Recount([field]);
+    Expect(RuntimeFeature.IsDynamicCodeSupported ? cost : -1, recount.IsIncomplete ? -1 : recount.HeldBytes, "recounted");
+    var whole = new MemoryTrace("whole");
+    whole.WatchAll([field]);
+    whole.Measure();
+    Expect(RuntimeFeature.IsDynamicCodeSupported ? cost : -1, whole.Snapshot().IsIncomplete ? -1 : whole.TotalBytes, "all watched");
     GC.KeepAlive(field);
 }
 
@@ -78,6 +84,7 @@ void CompareGraphs()
 {
     if (!RuntimeFeature.IsDynamicCodeSupported) return;
     var faults = GraphSurvey.Run(seeds: 1);
+    faults.AddRange(SeededProgram.Run(seeds: 300));
     Expect(0, faults.Count, string.Join('\n', faults));
 }
 

@@ -23,7 +23,8 @@ internal sealed class SeededGraph
     public object[][] Fields { get; }
 
     /// <summary>The bytes that each field must be charged, from a plain walk by identity.</summary>
-    public long[] WalkByIdentity()
+    /// <param name="chargesAll">Whether the counted cache is charged too.</param>
+    public long[] WalkByIdentity(bool chargesAll = false)
     {
         HashSet<object> visited = new(ReferenceEqualityComparer.Instance);
         long[] bytes = new long[Fields.Length];
@@ -34,7 +35,7 @@ internal sealed class SeededGraph
                 if (value is null || !visited.Add(value))
                     continue;
 
-                bytes[field] += Kinds[field] == WatchKind.CountedCache ? 0 : BytesOf(value);
+                bytes[field] += Kinds[field] == WatchKind.CountedCache && !chargesAll ? 0 : BytesOf(value);
                 foreach (object? next in value is Node node ? [node.Next, node.Other] : value as object?[] ?? [])
                     queue.Enqueue(next);
             }

@@ -60,7 +60,7 @@ internal sealed class RegistrationList<TValue>
     public long SumBytes(MemoryTrace node)
     {
         lock (_lock)
-            return _all.Where(one => !one.IsRoot && !one.Node.IsRemoved && node.Contains(one.Node))
+            return _all.Where(one => !one.IsRoot && node.Contains(one.Node))
                 .Aggregate(0L, static (sum, one) => Saturating.Add(sum, one.Bytes));
     }
 
