@@ -116,7 +116,7 @@ public sealed class GarbageCollectionTests
         long live = GC.GetTotalMemory(forceFullCollection: true);
         RunJob([], keepsResult: false, JobBytes + (isMost ? live : 0));
         var usage = new MemoryMeasure(MemoryMeasureKind.Process, JobBytes, JobBytes);
-        var check = new GarbageCheck(() => usage, new(), clock: () => 0);
+        var check = new GarbageCheck(() => usage, new(), new(areAllowed: true, clock: () => 0));
         int before = GC.CollectionCount(GC.MaxGeneration);
 
         Assert.False(check.IsOnlyGarbage(ref usage, cachedBytes: 1));
@@ -130,7 +130,7 @@ public sealed class GarbageCollectionTests
     public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveItOrTheLimitIsNear()
     {
         MemoryMeasure high = new(MemoryMeasureKind.Heap, 940 << 10, 1 << 20);
-        var check = new GarbageCheck(() => new(MemoryMeasureKind.Heap, 0, 1 << 20), new(), clock: () => 0);
+        var check = new GarbageCheck(() => new(MemoryMeasureKind.Heap, 0, 1 << 20), new(), new(areAllowed: true, clock: () => 0));
         GC.Collect();
         Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
         GC.Collect();

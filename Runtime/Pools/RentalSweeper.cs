@@ -60,7 +60,7 @@ internal static class RentalSweeper
             long lastFullCollection = s_lastFullCollection;
             try
             {
-                lastFullCollection = UncollectedBytes.LastFullCollection;
+                lastFullCollection = FullCollections.LastEnded;
                 if (!s_isUnloading)
                     Arm();
             }

@@ -8,8 +8,8 @@ namespace MemTrace;
 /// </remarks>
 /// <param name="limits">The limits to look at.</param>
 /// <param name="options">The marks.</param>
-/// <param name="clock">The time in milliseconds.</param>
-internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOptions options, Func<long> clock)
+/// <param name="collections">Grants the collections.</param>
+internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOptions options, FullCollections collections)
 {
     private const int MaxWaitMilliseconds = 2000;
     private const int PollMilliseconds = 50;
@@ -17,7 +17,6 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
     // A function that blocks must not keep the caches from being evicted for ever.
     private const int MaxDoubtMilliseconds = 10_000;
 
-    private readonly CollectionSchedule _schedule = new();
     private readonly HashSet<MemoryTrace> _inDoubt = [];
 
     // The measured bytes that collections have found alive under each limit.
@@ -31,7 +30,7 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
     public void Run(long rejectedBytes)
     {
         _inDoubt.Clear();
-        if (!options.RequestsCollections || !limits.MayExist)
+        if (!collections.AreAllowed || !limits.MayExist)
             return;
 
         try
@@ -56,17 +55,16 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
         // New bytes may be dead, however little the earlier collections have helped.
         List<MeasuredLimit> grown = strained.FindAll(HasGrown);
         if (grown.Count > 0)
-            _schedule.NoteRelief();
+            collections.NoteRelief(CollectionReason.DeadOwners);
 
-        long now = clock();
-        if (!_schedule.TryRequest(now, HeapUsage.ReadBytes(), excessBytes: 0))
+        if (!collections.TryRequest(CollectionReason.DeadOwners, HeapUsage.ReadBytes(), excessBytes: 0))
         {
             _inDoubt.UnionWith(grown.Select(limit => limit.Node));
             return;
         }
 
         TreeSamplers[] trees = [.. strained.Select(limit => limit.Node.EnsureTree().Samplers!).Distinct()];
-        _running = new Request(OwnerCollection.Start(trees), strained, now);
+        _running = new Request(OwnerCollection.Start(trees), strained, collections.Now);
     }
 
     private bool HasGrown(MeasuredLimit limit) =>
@@ -74,12 +72,12 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
 
     private void Await(Request request)
     {
-        while (!request.DeadBytes.IsCompleted && clock() - request.StartedAt < MaxWaitMilliseconds)
+        while (!request.DeadBytes.IsCompleted && collections.Now - request.StartedAt < MaxWaitMilliseconds)
             Task.WaitAny([request.DeadBytes], PollMilliseconds);
 
         if (request.DeadBytes.IsCompleted)
             Finish(request);
-        else if (clock() - request.StartedAt < MaxDoubtMilliseconds)
+        else if (collections.Now - request.StartedAt < MaxDoubtMilliseconds)
             _inDoubt.UnionWith(request.Limits.Select(limit => limit.Node));
     }
 
@@ -89,7 +87,7 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
         long deadBytes = request.DeadBytes.GetAwaiter().GetResult();
         bool hasHelped = request.Limits.Exists(limit => deadBytes > limit.WorthwhileBytes);
         if (hasHelped)
-            _schedule.NoteRelief();
+            collections.NoteRelief(CollectionReason.DeadOwners);
 
         // While nothing dies, the highest figure stays, so that a queue which fills and drains does not look new each time.
         Dictionary<MemoryTrace, long> liveBytes = [];

@@ -8,27 +8,16 @@ namespace MemTrace;
 /// </remarks>
 /// <param name="readUsage">Reads the measure that decides.</param>
 /// <param name="options">The marks.</param>
-/// <param name="clock">The time in milliseconds.</param>
-internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressureOptions options, Func<long> clock)
+/// <param name="collections">Grants the collections.</param>
+internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressureOptions options, FullCollections collections)
 {
     private const int MaxWaitMilliseconds = 2000;
     private const int PollMilliseconds = 5;
-
-    private readonly CollectionSchedule _schedule = new();
 
     // The live bytes outside of the caches. Null unless the last requested collection has ended the pressure.
     private long? _otherLiveBytes;
 
     private static long HeapBytes => HeapUsage.ReadBytes();
-
-    private static long SurvivingBytes =>
-        new[] { GCKind.Background, GCKind.FullBlocking }
-            .Select(GC.GetGCMemoryInfo)
-            .MaxBy(info => info.Index)
-            .PromotedBytes;
-
-    /// <inheritdoc cref="CollectionSchedule.NoteRelief"/>
-    public void NoteRelief() => _schedule.NoteRelief();
 
     /// <summary>Whether usage without garbage is below the near-high mark. If it collects, it reads the usage anew.</summary>
     /// <remarks>With the high mark, a heap that stays just below it would be collected over and over.</remarks>
@@ -36,7 +25,7 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
     {
         bool showsGarbage =
             usage.Kind is MemoryMeasureKind.Heap or MemoryMeasureKind.Process or MemoryMeasureKind.Container;
-        if (!showsGarbage || !options.RequestsCollections || cachedBytes <= 0)
+        if (!showsGarbage || !collections.AreAllowed || cachedBytes <= 0)
             return false;
 
         long heap = HeapBytes;
@@ -44,34 +33,33 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
         if (!mayHaveMuchGarbage)
             return false;
 
-        if (!_schedule.TryRequest(clock(), heap, ExcessOf(usage)))
+        if (!collections.TryRequest(CollectionReason.Garbage, heap, ExcessOf(usage)))
             return !IsNearLimit(usage) && PresumedGarbage(heap, cachedBytes) > ExcessOf(usage);
 
         Collect(usage, heap);
         usage = readUsage();
         bool isRelieved = ExcessOf(usage) < 0;
-        _otherLiveBytes = isRelieved ? SurvivingBytes - cachedBytes : null;
+        _otherLiveBytes = isRelieved ? FullCollections.SurvivingBytes - cachedBytes : null;
         if (isRelieved)
-            NoteRelief();
+            collections.NoteRelief(CollectionReason.Garbage);
         return isRelieved;
     }
 
     private bool IsNearLimit(MemoryMeasure usage) => usage.Fullness >= (1 + options.HighMark) / 2;
 
     private long? PresumedGarbage(long heap, long cachedBytes) =>
-        _otherLiveBytes is { } other ? heap - Math.Max(other + cachedBytes, SurvivingBytes) : null;
+        _otherLiveBytes is { } other ? heap - Math.Max(other + cachedBytes, FullCollections.SurvivingBytes) : null;
 
     private long ExcessOf(MemoryMeasure usage) => usage.UsedBytes - (long)(options.NearHighMark * usage.LimitBytes);
 
     private void Collect(MemoryMeasure usage, long heapBefore)
     {
-        long requestedAfter = GC.CollectionCount(0);
-        GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
+        long requestedAfter = FullCollections.Start();
 
         // Writers go on meanwhile. They may use half of the room above the high mark before the eviction must begin.
         double maxHeap = heapBefore + (1 - options.HighMark) / 2 * usage.LimitBytes;
-        long deadline = clock() + MaxWaitMilliseconds;
-        while (UncollectedBytes.LastFullCollection <= requestedAfter && HeapBytes <= maxHeap && clock() < deadline)
+        long deadline = collections.Now + MaxWaitMilliseconds;
+        while (FullCollections.LastEnded <= requestedAfter && HeapBytes <= maxHeap && collections.Now < deadline)
             Thread.Sleep(PollMilliseconds);
 
         // The operating system counts freed memory until the collector returns it, which only a blocking collection does at once.
@@ -81,6 +69,6 @@ internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressure
         long freed = heapBefore - live;
         bool isHighForFreedBytes = after.Kind != MemoryMeasureKind.Heap && excess >= 0 && freed > excess;
         if (isHighForFreedBytes && freed > live)
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            FullCollections.Start(returnsMemory: true);
     }
 }

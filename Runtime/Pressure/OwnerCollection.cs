@@ -46,10 +46,10 @@ internal static class OwnerCollection
     // Returns false if the collection that has ended was already running. It may have marked the owners before they died.
     private static bool TryCollect()
     {
-        (long requestedAfter, long lastEnded) = (GC.CollectionCount(0), UncollectedBytes.LastFullCollection);
-        GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
-        WaitUntil(() => UncollectedBytes.LastFullCollection > lastEnded);
-        return UncollectedBytes.LastFullCollection > requestedAfter;
+        long lastEnded = FullCollections.LastEnded;
+        long requestedAfter = FullCollections.Start();
+        WaitUntil(() => FullCollections.LastEnded > lastEnded);
+        return FullCollections.LastEnded > requestedAfter;
     }
 
     private static void WaitUntil(Func<bool> condition)

@@ -8,9 +8,8 @@ namespace MemTrace;
 /// knows: subtracting them could admit too much, and ignoring them could evict too much. So they then count as used, and
 /// eviction waits for a full collection.
 /// </remarks>
-internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsCollections)
+internal sealed class UncollectedBytes(IMemoryUsageSource source, FullCollections collections)
 {
-    private readonly CollectionSchedule _schedule = new();
     private long _certain;
     private long _doubtful;
 
@@ -31,10 +30,6 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         }
     }
 
-    /// <summary>The number of the last full collection that has ended.</summary>
-    public static long LastFullCollection =>
-        Math.Max(GC.GetGCMemoryInfo(GCKind.Background).Index, GC.GetGCMemoryInfo(GCKind.FullBlocking).Index);
-
     public void Add(long evictedBytes)
     {
         if (source.ShowsFreedBytesAtOnce)
@@ -43,19 +38,16 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         Update();
         _certain += evictedBytes;
         CachedBytes -= evictedBytes;
-        _schedule.NoteDropped(evictedBytes);
+        collections.NoteDropped(evictedBytes);
         _evictedAfter = GC.CollectionCount(0);
     }
 
     /// <summary>Tells what the caches hold now. What their owners have dropped is garbage too.</summary>
     public void NoteCached(long bytes)
     {
-        _schedule.NoteDropped(Math.Max(0, CachedBytes - bytes));
+        collections.NoteDropped(Math.Max(0, CachedBytes - bytes));
         CachedBytes = bytes;
     }
-
-    /// <inheritdoc cref="CollectionSchedule.NoteRelief"/>
-    public void NoteRelief() => _schedule.NoteRelief();
 
     /// <summary>The evicted bytes that may be uncollected, as long as it is worth waiting to find out. Otherwise zero.</summary>
     /// <param name="excessBytes">How far usage is above the high mark.</param>
@@ -63,7 +55,7 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
     {
         Update();
         long doubtful = _doubtful;
-        return doubtful != 0 && (!requestsCollections || RequestCollection(excessBytes)) ? doubtful : 0;
+        return doubtful != 0 && (!collections.AreAllowed || RequestCollection(excessBytes)) ? doubtful : 0;
     }
 
     /// <summary>Starts a full collection, if it could lower the reading and one is due.</summary>
@@ -71,22 +63,18 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
     /// <returns>Whether a requested collection has just run or is running.</returns>
     public bool RequestCollection(long excessBytes)
     {
-        if (source.ShowsFreedBytesAtOnce || !requestsCollections)
+        if (source.ShowsFreedBytesAtOnce || !collections.AreAllowed)
             return false;
 
         long heap = HeapUsage.ReadBytes();
-        if (!_schedule.TryRequest(Environment.TickCount64, heap, excessBytes))
-            return LastFullCollection <= _requestedAfter;
-
-        _requestedAfter = GC.CollectionCount(0);
+        if (!collections.TryRequest(CollectionReason.DroppedBytes, heap, excessBytes))
+            return FullCollections.LastEnded <= _requestedAfter;
 
         // The operating system also counts free memory that the collector keeps. Only a blocking collection returns that
         // at once, so it is used only if most of the heap is free, when there is little to mark and move.
         long free = GC.GetGCMemoryInfo().TotalCommittedBytes - heap;
-        if (source is ProcessMemoryUsage or CgroupMemoryUsage && free > excessBytes && free > heap)
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        else
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
+        bool isHighForFreeBytes = source is ProcessMemoryUsage or CgroupMemoryUsage && free > excessBytes;
+        _requestedAfter = FullCollections.Start(returnsMemory: isHighForFreeBytes && free > heap);
         return true;
     }
 
@@ -95,7 +83,7 @@ internal sealed class UncollectedBytes(IMemoryUsageSource source, bool requestsC
         if (_certain + _doubtful == 0 || GC.CollectionCount(0) == _evictedAfter)
             return;
 
-        _doubtful = LastFullCollection > _evictedAfter ? 0 : _doubtful + _certain;
+        _doubtful = FullCollections.LastEnded > _evictedAfter ? 0 : _doubtful + _certain;
         _certain = 0;
     }
 }
