@@ -8,6 +8,7 @@ Dictionary<string, Action> tables = new()
     ["pools"] = PoolTable.Print,
     ["watch"] = WatchTable.Print,
     ["walk"] = WalkTable.Print,
+    ["recount"] = WalkTable.PrintRecounts,
     [OnRequest] = WalkTable.PrintHuge,
 };
 if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)

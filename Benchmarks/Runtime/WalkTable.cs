@@ -3,11 +3,12 @@ using System.Diagnostics;
 
 namespace MemTrace.Benchmarks;
 
-/// <summary>A reading of a large watched collection, against the real heap and a full collection of the same objects.</summary>
+/// <summary>A reading of a large collection, watched or recounted, against the real heap and a full collection of the same objects.</summary>
 internal static class WalkTable
 {
     // An entry has an item, its array, and a key or a node.
     private const int ObjectsPerEntry = 3;
+    private const int Entries = 9_000_000 / ObjectsPerEntry;
 
     private static readonly Dictionary<string, Func<int, object>> s_quiet = new()
     {
@@ -18,24 +19,34 @@ internal static class WalkTable
 
     public static void Print()
     {
-        const int Entries = 9_000_000 / ObjectsPerEntry;
         PrintHeader(Entries);
         foreach ((string name, Func<int, object> create) in s_quiet)
-            PrintRow(name, () => create(Entries), Rounds.Count);
+            PrintRow(name, () => create(Entries), RunWatch, Rounds.Count);
         PrintRow(
             "`ConcurrentDictionary`, beside a writer",
             () => new ConcurrentDictionary<int, Item>(NewItems(Entries)),
+            RunWatch,
             Rounds.Count
         );
+    }
+
+    /// <summary>The same collections in a field of a service. An annotated cache takes a second pass.</summary>
+    public static void PrintRecounts()
+    {
+        PrintHeader(Entries);
+        foreach ((string name, Func<int, object> create) in s_quiet)
+            PrintRow(name, () => new Service(create(Entries)), RunRecount, Rounds.Count);
+        foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
+            PrintRow($"{name} in a cache", () => new Cache(create(Entries)), RunRecount, Rounds.Count);
     }
 
     /// <summary>Takes about 5 GB of memory.</summary>
     public static void PrintHuge()
     {
-        const int Entries = 50_000_000 / ObjectsPerEntry + 1;
-        PrintHeader(Entries);
+        const int HugeEntries = 50_000_000 / ObjectsPerEntry + 1;
+        PrintHeader(HugeEntries);
         (string name, Func<int, object> create) = s_quiet.First();
-        PrintRow(name, () => create(Entries), rounds: 1);
+        PrintRow(name, () => create(HugeEntries), RunWatch, rounds: 1);
     }
 
     private static void PrintHeader(int entries)
@@ -46,12 +57,12 @@ internal static class WalkTable
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
     }
 
-    private static void PrintRow(string name, Func<object> create, int rounds)
+    private static void PrintRow(string name, Func<object> create, Func<object, Round> run, int rounds)
     {
         long before = ReadLiveBytes();
         object collection = create();
         long heap = ReadLiveBytes() - before;
-        Round[] all = [.. Enumerable.Range(0, rounds).Select(_ => RunRound(collection))];
+        Round[] all = [.. Enumerable.Range(0, rounds).Select(_ => run(collection))];
         Console.WriteLine(
             $"| {name} | {heap >> 20:N0} | {all.Min(round => round.Bytes) / (double)heap:P1} to {all.Max(round => round.Bytes) / (double)heap:P1} "
                 + $"| {all.Count(round => round.IsIncomplete)} of {rounds} | {all.Median(round => round.Reading.TotalMilliseconds):N0} "
@@ -59,8 +70,21 @@ internal static class WalkTable
         );
     }
 
+    private static Round RunRecount(object service)
+    {
+        TimeSpan collecting = Time(GC.Collect);
+        (long allocated, long start) = (GC.GetAllocatedBytesForCurrentThread(), Stopwatch.GetTimestamp());
+        MemoryRecount recount = new MemoryTrace("root").Recount(service);
+        TimeSpan reading = Stopwatch.GetElapsedTime(start);
+        allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
+
+        // Only the bytes that have the field's name count.
+        long named = recount.Holders.Single(holder => holder.Name == $"{service.GetType().Name}.Items").Bytes;
+        return new Round(collecting, reading, named, recount.IsIncomplete, allocated);
+    }
+
     // A new tree has no tables from an earlier reading, so all scratch memory is counted.
-    private static Round RunRound(object collection)
+    private static Round RunWatch(object collection)
     {
         TimeSpan collecting = Time(GC.Collect);
         using var stop = new CancellationTokenSource();
@@ -134,6 +158,10 @@ internal static class WalkTable
         work();
         return Stopwatch.GetElapsedTime(start);
     }
+
+    private sealed record Service(object Items);
+
+    private sealed record Cache([property: LendsMemory] object Items);
 
     private sealed record Item(long Version, byte[] Data);
 
