@@ -108,7 +108,9 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync(page, "#holders", "x<b>y</b>");
         await ShowsAsync(page, "#roots", "2 roots are left");
         await ShowsAsync(page, "#roots", "was outside the roots. To see what is outside, run memtrace measure.");
-        Assert.True(await page.EvaluateExpressionAsync<bool>("document.querySelector('#holders .growth').offsetWidth > 200"));
+        Assert.True(
+            await page.EvaluateExpressionAsync<bool>("document.querySelector('#holders .growth').offsetWidth > 200")
+        );
         Assert.Empty(await page.QuerySelectorAllAsync("b"));
         Assert.Equal(PhoneWidth, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
 

@@ -76,14 +76,11 @@ public sealed class ServiceWatchTests : HostTest
         await ReportAsync();
         Configured service = App.Services.GetRequiredService<Configured>();
 
-        Assert.All(
-            [Root.Recount(App.Services), Root.Recount(service)],
-            recount =>
-            {
-                Assert.InRange(recount.HeldBytes, 2 * Size, 4 * Size);
-                recount.ThrowIfUncounted();
-            }
-        );
+        Assert.All([Root.Recount(App.Services), Root.Recount(service)], recount =>
+        {
+            Assert.InRange(recount.HeldBytes, 2 * Size, 4 * Size);
+            recount.ThrowIfUncounted();
+        });
     }
 
     [Fact]
@@ -99,6 +96,18 @@ public sealed class ServiceWatchTests : HostTest
             [("Relay.Queue", 2 * Size), ("Relay.Cache", Size)],
             Root.Recount(App.Services).Holders.Take(2).Select(holder => (holder.Name, holder.BufferBytes))
         );
+    }
+
+    /// <summary>This project is not optimized by default, so the state machine is a class.</summary>
+    [Fact]
+    public async Task MethodThatWaitsForTheHostToStop_IsNamed()
+    {
+        await StartAsync();
+        _ = Outbox.HoldAsync(new byte[Size], App.Lifetime.ApplicationStopping);
+
+        RecountedHolder first = Root.Recount(App.Services).Holders[0];
+
+        Assert.Equal(("await in Outbox.HoldAsync", Size), (first.Name, first.BufferBytes));
     }
 
     [Fact]
@@ -118,7 +127,11 @@ public sealed class ServiceWatchTests : HostTest
         JsonNode first = recount["holders"]![0]!;
         Assert.Equal(("Outbox._unsent", 2 * Size + 24), ((string?)first["name"], (long)first["growthBytes"]!));
         Assert.Equal(1, (int)recount["roots"]!);
-        Assert.InRange((long)recount["liveHeap"]!["outsideBytes"]!, 7 * Size, (long)recount["liveHeap"]!["bytes"]! - 3 * Size);
+        Assert.InRange(
+            (long)recount["liveHeap"]!["outsideBytes"]!,
+            7 * Size,
+            (long)recount["liveHeap"]!["bytes"]! - 3 * Size
+        );
         GC.KeepAlive(outside);
     }
 }
@@ -126,6 +139,12 @@ public sealed class ServiceWatchTests : HostTest
 internal sealed class Outbox
 {
     private readonly List<byte[]> _unsent = [];
+
+    public static async Task HoldAsync(byte[] bytes, CancellationToken token)
+    {
+        await Task.Delay(Timeout.Infinite, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        GC.KeepAlive(bytes);
+    }
 
     public void Add(int bytes) => _unsent.Add(new byte[bytes]);
 }

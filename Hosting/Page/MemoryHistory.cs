@@ -18,7 +18,11 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
     /// <summary>Null unless the trace watches roots.</summary>
     public RecountSummary? SummarizeRecount() =>
         trace.LastRecount is { } recount
-            ? RecountSummary.Of(recount, _samples.FirstOrDefault(sample => sample.Holders is not null), UpdateLiveHeap(recount))
+            ? RecountSummary.Of(
+                recount,
+                _samples.FirstOrDefault(sample => sample.Holders is not null),
+                UpdateLiveHeap(recount)
+            )
             : null;
 
     public void Record()
@@ -33,5 +37,6 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
             UpdateLiveHeap(recount);
     }
 
-    private LiveHeap? UpdateLiveHeap(MemoryRecount recount) => _liveHeap = LiveHeap.Update(_liveHeap, recount.HeldBytes);
+    private LiveHeap? UpdateLiveHeap(MemoryRecount recount) =>
+        _liveHeap = LiveHeap.Update(_liveHeap, recount.HeldBytes);
 }

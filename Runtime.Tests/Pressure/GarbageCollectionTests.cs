@@ -130,7 +130,11 @@ public sealed class GarbageCollectionTests
     public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveItOrTheLimitIsNear()
     {
         MemoryMeasure high = new(MemoryMeasureKind.Heap, 940 << 10, 1 << 20);
-        var check = new GarbageCheck(() => new(MemoryMeasureKind.Heap, 0, 1 << 20), new(), new(areAllowed: true, clock: () => 0));
+        var check = new GarbageCheck(
+            () => new(MemoryMeasureKind.Heap, 0, 1 << 20),
+            new(),
+            new(areAllowed: true, clock: () => 0)
+        );
         GC.Collect();
         Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
         GC.Collect();

@@ -20,7 +20,11 @@ internal sealed class SeededProgram
         value => new ConcurrentQueue<object>([value]),
         value => new LinkedList<object>([value]),
         value => new[] { (1, value) },
-        value => new object?[,] { { null, value } },
+        value =>
+            new object?[,]
+            {
+                { null, value },
+            },
         value => Task.FromResult(value),
         value => new Func<object>(() => value),
         value => new Lazy<object>(value),
@@ -28,7 +32,12 @@ internal sealed class SeededProgram
     ];
 
     private readonly Random _random;
-    private readonly List<object>[] _contents = [[], [], []];
+    private readonly List<object>[] _contents =
+    [
+        [],
+        [],
+        [],
+    ];
     private readonly long[] _expected = new long[3];
 
     private SeededProgram(int seed)
@@ -80,7 +89,9 @@ internal sealed class SeededProgram
         _random.Shuffle(roots);
         MemoryRecount recount = new MemoryTrace("root").Recount(roots);
 
-        long[] actual = Array.ConvertAll(s_rows, row => recount.Holders.Where(one => one.Name == row).Sum(one => one.BufferBytes));
+        long[] actual = Array.ConvertAll(s_rows, row =>
+            recount.Holders.Where(one => one.Name == row).Sum(one => one.BufferBytes)
+        );
         return actual.SequenceEqual(_expected) && !recount.IsIncomplete
             ? null
             : $"Seed {seed} must have the buffers {string.Join(", ", _expected)}.\n{recount}";

@@ -31,7 +31,10 @@ public sealed class AssertionTests : MeasuringTest
     [Fact]
     public void Message_ListsTenHolders()
     {
-        RecountedHolder[] holders = [.. Enumerable.Range(0, 12).Select(at => new RecountedHolder($"A.f{at}", Size, Size))];
+        RecountedHolder[] holders =
+        [
+            .. Enumerable.Range(0, 12).Select(at => new RecountedHolder($"A.f{at}", Size, Size)),
+        ];
         var recount = new MemoryRecount(new HeldMemory(1, holders), default);
 
         string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message;
@@ -64,7 +67,10 @@ public sealed class AssertionTests : MeasuringTest
 
         string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfOvercounted()).Message;
 
-        Assert.StartsWith("The trace counts 200,000 bytes from Add, and the roots hold 100,048.\n  100,024  Captor.captured\n", message);
+        Assert.StartsWith(
+            "The trace counts 200,000 bytes from Add, and the roots hold 100,048.\n  100,024  Captor.captured\n",
+            message
+        );
         Assert.Contains("Sharing", message);
         recount.ThrowIfOvercounted(Size - 48);
     }
@@ -83,7 +89,8 @@ public sealed class AssertionTests : MeasuringTest
     public async Task ReservationsGaugesAndWatches_CoverBuffers_AndAreNeverOvercounted()
     {
         byte[] watched = new byte[Size];
-        using MemoryReservation reservation = await Root.Child("a").ReserveAsync(Size, TestContext.Current.CancellationToken);
+        using MemoryReservation reservation = await Root.Child("a")
+            .ReserveAsync(Size, TestContext.Current.CancellationToken);
         using IDisposable gauge = Root.Child("b").Gauge(this, _ => Size);
         using IDisposable watch = Watch("c", watched);
 
@@ -119,7 +126,7 @@ public sealed class AssertionTests : MeasuringTest
     }
 
     [Fact]
-    public void UnreportedCopy_Throws_AlsoIfNoRootHasIt()
+    public void UnreportedCopy_Throws_IfARootHasItsCache()
     {
         using var cache = new EntryCache(Root);
         cache.Append(Entries(1, 2));
@@ -127,6 +134,9 @@ public sealed class AssertionTests : MeasuringTest
 
         string message = Assert.Throws<MemoryMismatchException>(() => Root.Recount(cache).ThrowIfUncounted()).Message;
         Assert.Contains("Copies of an EntryCache that are not reported: 1.", message);
+
+        using var neighbor = new EntryCache(Root);
+        Root.Recount(neighbor).ThrowIfUncounted(0);
 
         Root.Report(copy);
         Root.Recount(cache).ThrowIfUncounted(0);
@@ -138,13 +148,11 @@ public sealed class AssertionTests : MeasuringTest
         MemoryRecount recount = Root.Recount(typeof(BrokenStatics));
 
         Assert.True(recount.IsIncomplete);
-        Assert.All(
-            new Action<long>[] { recount.ThrowIfUncounted, recount.ThrowIfOvercounted },
-            assertion =>
-                Assert.Matches(
-                    "incomplete.*Shop.BrokenStatics.*InvalidDataException",
-                    Assert.Throws<MemoryMismatchException>(() => assertion(long.MaxValue)).Message
-                )
+        Assert.All(new Action<long>[] { recount.ThrowIfUncounted, recount.ThrowIfOvercounted }, assertion =>
+            Assert.Matches(
+                "incomplete.*Shop.BrokenStatics.*InvalidDataException",
+                Assert.Throws<MemoryMismatchException>(() => assertion(long.MaxValue)).Message
+            )
         );
     }
 
@@ -160,7 +168,10 @@ public sealed class AssertionTests : MeasuringTest
             Assert.Contains("at least one", Assert.Throws<ArgumentException>(() => call([])).Message);
         }
 
-        Assert.Contains("'root/a' is a child", Assert.Throws<InvalidOperationException>(() => Root.Child("a").WatchAll(this)).Message);
+        Assert.Contains(
+            "'root/a' is a child",
+            Assert.Throws<InvalidOperationException>(() => Root.Child("a").WatchAll(this)).Message
+        );
         Assert.Throws<ArgumentOutOfRangeException>(() => Root.Recount(new object()).ThrowIfUncounted(-1));
         Assert.Throws<ArgumentOutOfRangeException>(() => Root.Recount(new object()).ThrowIfOvercounted(-1));
         Assert.Null(Root.EnsureTree().Samplers);

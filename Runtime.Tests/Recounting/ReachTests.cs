@@ -21,7 +21,8 @@ public sealed class ReachTests : MeasuringTest
     {
         ["finished task"] = bytes => new ConcurrentDictionary<int, Task<byte[]>> { [1] = Task.FromResult(bytes) },
         ["closure"] = bytes => new Queue<Func<int>>([() => bytes.Length]),
-        ["cancellation registration"] = bytes => With(new CancellationTokenSource(), source => source.Token.Register(_ => { }, bytes)),
+        ["cancellation registration"] = bytes =>
+            With(new CancellationTokenSource(), source => source.Token.Register(_ => { }, bytes)),
         ["slice"] = bytes => new List<ReadOnlyMemory<byte>> { bytes.AsMemory(0, 10) },
         ["stream"] = bytes => new MemoryStream(bytes, 0, 10),
         ["cycle"] = bytes => With(new object[] { bytes, 0 }, array => array[1] = array),
@@ -46,7 +47,14 @@ public sealed class ReachTests : MeasuringTest
     public void HeldBytes_AreThoseThatWereAllocated()
     {
         long before = GC.GetAllocatedBytesForCurrentThread();
-        var catalog = new Catalog(new object[] { new Packed { After = new byte[777] }, new string('x', 99), new long[15] });
+        var catalog = new Catalog(
+            new object[]
+            {
+                new Packed { After = new byte[777] },
+                new string('x', 99),
+                new long[15],
+            }
+        );
         long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
         Assert.Equal(allocated, Root.Recount(catalog, catalog).HeldBytes);
@@ -69,7 +77,14 @@ public sealed class ReachTests : MeasuringTest
         using IDisposable gauge = Root.Gauge(this, _ => hidden.Length);
         using MemoryReservation reservation = await Root.ReserveAsync(1, TestContext.Current.CancellationToken);
         _ = new AsyncLocal<byte[]> { Value = hidden };
-        object?[] stops = [Root, reservation, new Thread(() => hidden[0]++), ExecutionContext.Capture(), typeof(Statics)];
+        object?[] stops =
+        [
+            Root,
+            reservation,
+            new Thread(() => hidden[0]++),
+            ExecutionContext.Capture(),
+            typeof(Statics),
+        ];
 
         Assert.InRange(Root.Recount([stops]).HeldBytes, 1, 200);
     }
@@ -111,7 +126,13 @@ public sealed class ReachTests : MeasuringTest
     public void BucketsOfHashTables_AreNoBuffers_ButOtherArraysOfIntegersAre()
     {
         Dictionary<string, int[]> map = Enumerable.Range(0, 1000).ToDictionary(key => $"{key}", _ => new int[32]);
-        object[] tables = [map, map.Keys.ToHashSet(), map.ToFrozenDictionary(), new ConcurrentDictionary<string, int[]>(64, map, null)];
+        object[] tables =
+        [
+            map,
+            map.Keys.ToHashSet(),
+            map.ToFrozenDictionary(),
+            new ConcurrentDictionary<string, int[]>(64, map, null),
+        ];
 
         Assert.Equal(1000 * 128 + 400, Buffers(Root.Recount([.. tables, new List<int>(100)])));
     }
@@ -119,7 +140,15 @@ public sealed class ReachTests : MeasuringTest
     [Fact]
     public void Buffer_IsAStringOrAnArrayOfNumbers_WithAtLeast128Bytes()
     {
-        object[] buffers = [new byte[128], new string('x', 64), new float[4, 8], new decimal[8], new Half[64], new DayOfWeek[32]];
+        object[] buffers =
+        [
+            new byte[128],
+            new string('x', 64),
+            new float[4, 8],
+            new decimal[8],
+            new Half[64],
+            new DayOfWeek[32],
+        ];
         object[] others = [new byte[127], new string('x', 63), new object[1000], new Guid[1000]];
 
         Assert.Equal(buffers.Length * 128, Buffers(Root.Recount(buffers, others)));
@@ -203,7 +232,9 @@ public sealed class ReachTests : MeasuringTest
         using var image = new MemoryStream();
         assembly.Save(image);
         image.Position = 0;
-        return RuntimeHelpers.GetUninitializedObject(new AssemblyLoadContext(null).LoadFromStream(image).GetType("Plugin")!);
+        return RuntimeHelpers.GetUninitializedObject(
+            new AssemblyLoadContext(null).LoadFromStream(image).GetType("Plugin")!
+        );
     }
 
     private sealed class LinkedSource(object next) : CancellationTokenSource

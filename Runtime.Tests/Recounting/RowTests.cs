@@ -16,7 +16,9 @@ public sealed class RowTests : MeasuringTest
         ["no field"] = ("libraries", () => new List<byte[]> { new byte[Size] }),
         ["16 objects with a collection"] = ("Session.Unsent", () => new Lobby(16, Size)),
         ["more objects with a collection"] = ("Lobby._sessions", () => new Lobby(32, Size)),
-        ["two objects without one"] = ("Catalog.Prices", () => new Catalog(new[] { new Captor(new byte[Size]), new Captor([]) })),
+        ["two objects without one"] = ("Catalog.Prices", () =>
+            new Catalog(new[] { new Captor(new byte[Size]), new Captor([]) })
+        ),
         ["a wrapper below a field"] = ("Catalog.Prices", () => new Catalog(new LockedMap<byte[]>(new byte[Size]))),
         ["a wrapper as a root"] = ("LockedMap._map", () => new LockedMap<byte[]>(new byte[Size])),
         ["a service in a wrapper"] = ("Store.Backlog", () => new Catalog(new LockedMap<Store>(new Store(Size)))),
@@ -34,9 +36,13 @@ public sealed class RowTests : MeasuringTest
     {
         ["method"] = ("await in Mailer.Send", Mailer.Send),
         ["explicit implementation"] = ("await in Mailer.Send", ((ISender<byte[]>)new Mailer()).Send),
-        ["pooled and generic"] = ("await in Mailer.SendPooled", (bytes, gate) => Mailer.SendPooled(bytes, gate).AsTask()),
+        ["pooled and generic"] = ("await in Mailer.SendPooled", (bytes, gate) =>
+            Mailer.SendPooled(bytes, gate).AsTask()
+        ),
         ["lambda"] = ("await in Mailer.SendInLambda", Mailer.SendInLambda),
-        ["iterator"] = ("await in Mailer.Stream", (bytes, gate) => Mailer.Stream(bytes, gate).GetAsyncEnumerator().MoveNextAsync().AsTask()),
+        ["iterator"] = ("await in Mailer.Stream", (bytes, gate) =>
+            Mailer.Stream(bytes, gate).GetAsyncEnumerator().MoveNextAsync().AsTask()
+        ),
     };
 
     private static readonly Dictionary<string, Func<byte[], object>> s_caches = new()
@@ -71,6 +77,14 @@ public sealed class RowTests : MeasuringTest
         byte[] page = new byte[Size];
 
         AssertFirst(row, new Reader([page], new[] { s_caches[row](page) }));
+    }
+
+    [Fact]
+    public void CacheWithManyShards_HasItsBytesFirst_InTheRowAboveThem()
+    {
+        List<byte[]> pages = [.. Enumerable.Range(0, 64).Select(_ => new byte[Size / 64])];
+
+        AssertFirst("Reader.Source", new Reader(pages, pages.ConvertAll(page => new InterfaceCache([page]))));
     }
 
     [Fact]

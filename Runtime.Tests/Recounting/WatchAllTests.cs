@@ -9,6 +9,8 @@ public sealed class WatchAllTests : MeasuringTest
 {
     private const int Size = 1 << 20;
 
+    private static Action? s_duringReading;
+
     // A field keeps it alive.
     private readonly Engine _engine = new(Size);
 
@@ -50,6 +52,18 @@ public sealed class WatchAllTests : MeasuringTest
             Assert.Equal((held, counted), (Root.LastRecount!.HeldBytes, Root.LastRecount.CountedBytes));
             Assert.Equal(Math.Max(held, counted), Root.TotalBytes);
         }
+    }
+
+    [Fact]
+    public void BytesThatAreSubtractedDuringAReading_AreNotChargedAgain()
+    {
+        Root.Add(2 * Size);
+        s_duringReading = () => Root.Subtract(2 * Size);
+        using IDisposable watch = Root.WatchAll(_engine, typeof(ReadingHook));
+
+        Root.Measure();
+
+        Assert.Equal(0, Root.TotalBytes);
     }
 
     [Fact]
@@ -156,6 +170,13 @@ public sealed class WatchAllTests : MeasuringTest
         var engine = new Engine(Size);
         Root.WatchAll(engine);
         return (new WeakReference(engine), Root.Recount(engine));
+    }
+
+    private static class ReadingHook
+    {
+        public static readonly object Value = new();
+
+        static ReadingHook() => s_duringReading!();
     }
 
     private sealed class Wide

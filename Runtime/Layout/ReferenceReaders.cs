@@ -49,7 +49,8 @@ internal static class ReferenceReaders
     public static IEnumerable<FieldInfo> FieldsInOrder(Type type) =>
         ReferenceFields(type).SelectMany(field => Enumerable.Repeat(field, CountReferences(field.FieldType)));
 
-    private static int CountReferences(Type type) => type.IsValueType ? RepeatsOf(type) * FieldsInOrder(type).Count() : 1;
+    private static int CountReferences(Type type) =>
+        type.IsValueType ? RepeatsOf(type) * FieldsInOrder(type).Count() : 1;
 
     private static int RepeatsOf(Type type) =>
         type.IsValueType ? type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1 : 1;

@@ -9,7 +9,11 @@ namespace MemTrace;
 /// <param name="readUsage">Reads the measure that decides.</param>
 /// <param name="options">The marks.</param>
 /// <param name="collections">Grants the collections.</param>
-internal sealed class GarbageCheck(Func<MemoryMeasure> readUsage, MemoryPressureOptions options, FullCollections collections)
+internal sealed class GarbageCheck(
+    Func<MemoryMeasure> readUsage,
+    MemoryPressureOptions options,
+    FullCollections collections
+)
 {
     private const int MaxWaitMilliseconds = 2000;
     private const int PollMilliseconds = 5;

@@ -56,7 +56,8 @@ public sealed partial class MemoryTrace
             {
                 null => throw new ArgumentNullException(nameof(roots), $"The root at index {at} is null."),
                 ValueType copy => $"is a copy of the struct {copy.GetType()}. Pass the object that has it",
-                Type { ContainsGenericParameters: true } open => $"is the open generic type {open}. Give it type arguments",
+                Type { ContainsGenericParameters: true } open =>
+                    $"is the open generic type {open}. Give it type arguments",
                 _ => null,
             };
             if (fault is not null)

@@ -9,7 +9,8 @@ public sealed class MemoryRecount
 
     private const string UncountedAdvice =
         "Count or watch the holder that the trace lacks. Unused capacity is a possible cause: a slice, a list and a stream keep their whole array.";
-    private const string UnreportedAdvice = "Report or dispose each copy. MemoryTrace.FindLeaks() tells where it was taken.";
+    private const string UnreportedAdvice =
+        "Report or dispose each copy. MemoryTrace.FindLeaks() tells where it was taken.";
     private const string OvercountedAdvice =
         "Look for a missing Subtract, or for a holder that no root reaches. Sharing is a possible cause: a buffer that two holders add is held only once.";
 
@@ -50,7 +51,9 @@ public sealed class MemoryRecount
         long buffers = Holders.Sum(InexactBuffers);
         List<string> advice = [];
         if (_held.UnreportedCopies > 0)
-            advice.Add($"Copies of an EntryCache that are not reported: {Format(_held.UnreportedCopies)}. {UnreportedAdvice}");
+            advice.Add(
+                $"Copies of an EntryCache that are not reported: {Format(_held.UnreportedCopies)}. {UnreportedAdvice}"
+            );
         if (buffers - _counted.BytesBesideEntryCaches > toleranceBytes)
             advice.Add(UncountedAdvice);
 
@@ -115,6 +118,9 @@ public sealed class MemoryRecount
         ];
         if (rows.Length > HoldersInMessage)
             lines.Add($"  and {rows.Length - HoldersInMessage} more, which {nameof(Holders)} lists");
+
+        if (Holders.Any(IsExact))
+            lines.Add("Both sums leave out entry caches and their copies, which are exact.");
 
         // The sums of an incomplete walk support no advice.
         lines.AddRange(IsIncomplete ? DescribeFailure() : advice);

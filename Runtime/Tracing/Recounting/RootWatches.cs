@@ -27,7 +27,9 @@ internal sealed class RootWatches
     public static IDisposable Register(MemoryTrace node, WatchSampler sampler, object[] roots) =>
         new Registrations(
             Array.ConvertAll(roots, root =>
-                sampler.Add(Registration<object?>.Create(node, root, StaticRoot.Resolve, WatchKind.Holder, isRoot: true))
+                sampler.Add(
+                    Registration<object?>.Create(node, root, StaticRoot.Resolve, WatchKind.Holder, isRoot: true)
+                )
             )
         );
 
@@ -38,6 +40,8 @@ internal sealed class RootWatches
     public void AddSample(MemoryTrace node, Reading<object?> reading, Sample[] samples)
     {
         Registration<object?>[] watches = reading.Registrations;
+        long fieldBytes = samples.Sum(static sample => sample.Bytes);
+        var before = TraceCount.Read(node, fieldBytes);
         List<Registration<object?>> living = [];
         List<object> roots = [];
         foreach (Registration<object?> watch in watches.Where(static watch => watch.IsRoot))
@@ -54,7 +58,9 @@ internal sealed class RootWatches
         Volatile.Write(ref _idleSet, new WeakReference(visited));
         roots.Clear();
 
-        var counted = TraceCount.Read(node, samples.Sum(static sample => sample.Bytes));
+        // The walk may have seen bytes that a cache has evicted meanwhile. To charge them here would cause another eviction.
+        var after = TraceCount.Read(node, fieldBytes);
+        TraceCount counted = before.TotalBytes > after.TotalBytes ? before : after;
         var recount = new MemoryRecount(held, counted);
         if (living is [var oldest, ..])
             samples[Array.IndexOf(watches, oldest)] = new Sample(
@@ -69,7 +75,12 @@ internal sealed class RootWatches
         }
     }
 
-    private sealed record Result(long Reading, Registration<object?>[] Roots, MemoryRecount Recount, TraceCount Counted);
+    private sealed record Result(
+        long Reading,
+        Registration<object?>[] Roots,
+        MemoryRecount Recount,
+        TraceCount Counted
+    );
 
     private sealed class Registrations(IDisposable[] roots) : IDisposable
     {

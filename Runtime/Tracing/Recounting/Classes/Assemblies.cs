@@ -59,7 +59,9 @@ internal static class Assemblies
             return Origin.Library;
 
         bool hasFrameworkKey = s_frameworkKeys.Contains(Convert.ToHexString(assembly.GetPublicKeyToken() ?? []));
-        int row = Array.FindIndex(s_frameworks, one => $"{assembly.Name}".StartsWith(one.Prefix, StringComparison.Ordinal));
+        int row = Array.FindIndex(s_frameworks, one =>
+            $"{assembly.Name}".StartsWith(one.Prefix, StringComparison.Ordinal)
+        );
         return hasFrameworkKey && row >= 0 ? s_frameworks[row].Origin : Origin.Program;
     }
 }

@@ -12,7 +12,11 @@ internal static class CacheClasses
 {
     private const string Trimmed = "Without its annotation, a cache only loses its place in the order of the rows.";
     private const BindingFlags Declared =
-        BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+        BindingFlags.Instance
+        | BindingFlags.Static
+        | BindingFlags.Public
+        | BindingFlags.NonPublic
+        | BindingFlags.DeclaredOnly;
 
     private static readonly string[] s_names = ["LendsMemory", "TracksMemory"];
 

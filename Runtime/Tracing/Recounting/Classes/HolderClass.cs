@@ -6,12 +6,20 @@ namespace MemTrace;
 
 /// <summary>A class of the program. Its fields name rows if it has few objects, which are then taken for long-lived. Immutable.</summary>
 /// <param name="Fields">One for each reference that the reader of the class passes on.</param>
-/// <param name="MaxObjects">With more objects, the class is data.</param>
+/// <param name="HasCollection">Whether one of them is a collection.</param>
 /// <param name="IsInner">Whether it is a part of what holds it. It then names a row only if no field above it can.</param>
 /// <param name="IsCache">Whether it has its bytes before other holders.</param>
-internal sealed record HolderClass((string Name, bool IsCollection)[] Fields, int MaxObjects, bool IsInner, bool IsCache)
+internal sealed record HolderClass(
+    (string Name, bool IsCollection)[] Fields,
+    bool HasCollection,
+    bool IsInner,
+    bool IsCache
+)
 {
     private const int MaxWithCollection = 16;
+
+    /// <summary>With more objects, the class is data.</summary>
+    public int MaxObjects => HasCollection ? MaxWithCollection : 1;
 
     /// <summary>Null unless it is a class that the user has written.</summary>
     [RequiresDynamicCode("Describes a compiled reader.")]
@@ -25,7 +33,7 @@ internal sealed record HolderClass((string Name, bool IsCollection)[] Fields, in
         bool wrapsOneCollection = contents is [var only] && (only.IsArray || IsCollection(only));
         return new(
             Array.ConvertAll(fields, field => (HolderNames.OfField(field, type), IsCollection(field.FieldType))),
-            contents.Any(IsCollection) ? MaxWithCollection : 1,
+            contents.Any(IsCollection),
             IsInner: wrapsOneCollection || type.IsNested || IsCollection(type),
             CacheClasses.Includes(type)
         );

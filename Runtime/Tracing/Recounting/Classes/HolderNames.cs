@@ -14,7 +14,8 @@ internal static class HolderNames
         $"{OfClass(Assemblies.IsOwn(field.DeclaringType!) ? field.DeclaringType! : owner)}.{OfMember(field.Name)}";
 
     /// <summary>An async lambda or local function has the name of the method around it.</summary>
-    public static string OfAwait(Type stateMachine) => $"await in {OfClass(stateMachine)}.{OfMember(stateMachine.Name)}";
+    public static string OfAwait(Type stateMachine) =>
+        $"await in {OfClass(stateMachine)}.{OfMember(stateMachine.Name)}";
 
     /// <summary>Whether it is a closure or a state machine. A file-local class has a generated name too, but is not nested.</summary>
     public static bool IsGenerated(Type type) => type.IsNested && type.Name.StartsWith('<');
@@ -34,7 +35,18 @@ internal static class HolderNames
     {
         string inner = name.TrimStart('<');
         int depth = 0;
-        int length = inner.TakeWhile(letter => (depth += letter switch { '<' => 1, '>' => -1, _ => 0 }) >= 0).Count();
+        int length = inner
+            .TakeWhile(letter =>
+                (
+                    depth += letter switch
+                    {
+                        '<' => 1,
+                        '>' => -1,
+                        _ => 0,
+                    }
+                ) >= 0
+            )
+            .Count();
         return inner[..length].Split('.', '-')[^1];
     }
 }

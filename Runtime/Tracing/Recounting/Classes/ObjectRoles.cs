@@ -25,6 +25,7 @@ internal static class ObjectRoles
         (typeof(Quota), ObjectRole.Stop),
         (typeof(NodeClaims), ObjectRole.Stop),
         (typeof(Claim), ObjectRole.Stop),
+        (typeof(PartCharges), ObjectRole.Stop),
         (typeof(RentalTable), ObjectRole.Stop),
         (typeof(CopyLedger), ObjectRole.EntryCache),
         (typeof(PayloadLedger), ObjectRole.PayloadTable),

@@ -25,7 +25,8 @@ internal sealed class RegionTable
     public Region Named(string name, RegionKind kind = RegionKind.Program) => Share(name, parent: null, kind);
 
     /// <summary>The part of a region's row that is of this kind.</summary>
-    public Region PartOf(Region region, RegionKind kind) => region.Kind == kind ? region : Share(name: null, region, kind);
+    public Region PartOf(Region region, RegionKind kind) =>
+        region.Kind == kind ? region : Share(name: null, region, kind);
 
     public void ClearBytes() => _all.ForEach(static region => (region.Bytes, region.BufferBytes) = (0, 0));
 
@@ -33,7 +34,10 @@ internal sealed class RegionTable
     {
         Dictionary<Region, Row> rows = [];
         foreach (Region region in _all)
-            rows.Add(region, RowOf(region, region.Parent is null ? new Row(HolderNames.Libraries, true) : rows[region.Parent]));
+            rows.Add(
+                region,
+                RowOf(region, region.Parent is null ? new Row(HolderNames.Libraries, true) : rows[region.Parent])
+            );
 
         return
         [

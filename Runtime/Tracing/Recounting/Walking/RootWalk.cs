@@ -24,8 +24,9 @@ internal sealed class RootWalk : IReferenceVisitor
     private readonly ClassCensus _classes = new();
     private readonly RegionTable _regions = new();
 
-    // What the first pass has found for the second.
+    // What the first pass has found for the second. A cache comes first also if it has too many shards to name a row.
     private readonly List<Start> _holders = [];
+    private readonly List<Start> _cacheShards = [];
     private readonly List<object> _entryCacheParts = [];
     private bool _isSecondPass;
 
@@ -77,7 +78,9 @@ internal sealed class RootWalk : IReferenceVisitor
         WalkFrom(roots);
         long besideEntryCaches = _regions.Bytes;
         _holders.RemoveAll(holder => !_classes.Of(holder.Value).IsLongLived);
-        bool hasCache = _entryCacheParts.Count > 0 || _holders.Exists(static holder => holder.Layout!.Holder!.IsCache);
+        bool hasCache =
+            _entryCacheParts.Count + _cacheShards.Count > 0
+            || _holders.Exists(static holder => holder.Layout!.Holder!.IsCache);
         if (hasCache && MayGoOn)
         {
             BeginSecondPass();
@@ -101,6 +104,7 @@ internal sealed class RootWalk : IReferenceVisitor
         _regions.ClearBytes();
         foreach (Start holder in _holders.Where(holder => _visited.Add(holder.Value)))
             _turns.Add(Turn.Holders, holder);
+        _cacheShards.ForEach(shard => _turns.Add(Turn.Caches, shard));
         foreach (object part in _entryCacheParts)
             _turns.Add(Turn.EntryCaches, new Start(part, _regions.Libraries));
     }
@@ -148,7 +152,10 @@ internal sealed class RootWalk : IReferenceVisitor
             {
                 Owner = _classes.Of(holder.Value),
                 IsCollection = isCollection,
-                Turn = isPool ? Turn.Rest : isCache ? Turn.Caches : Turn.Fields,
+                Turn =
+                    isPool ? Turn.Rest
+                    : isCache ? Turn.Caches
+                    : Turn.Fields,
             };
             AddField(value, _regions.Add(region));
         }
@@ -208,8 +215,12 @@ internal sealed class RootWalk : IReferenceVisitor
             return null;
 
         _objects++;
+        if (layout.Holder is { IsCache: true, HasCollection: true } && !_isSecondPass)
+            _cacheShards.Add(new Start(value, _region));
+
         bool isQueued =
-            (type.IsLongLived && TryQueueHolder(value, type)) || (layout.Role != ObjectRole.Plain && TryQueueByRole(value, layout));
+            (type.IsLongLived && TryQueueHolder(value, type))
+            || (layout.Role != ObjectRole.Plain && TryQueueByRole(value, layout));
         return isQueued ? null : layout;
     }
 
