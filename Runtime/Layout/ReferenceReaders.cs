@@ -19,7 +19,21 @@ internal interface IReferenceVisitor
 [RequiresDynamicCode("Emits IL.")]
 internal static class ReferenceReaders
 {
-    public static ReferenceReader Compile(Type type)
+    private static readonly ConditionalWeakTable<Type, ReferenceReader> s_readers = [];
+
+    /// <summary>A reader keeps about 2 KB alive, and a host has hundreds of types. So types with the same references share one.</summary>
+    public static ReferenceReader Of(Type type) => s_readers.GetValue(WithSameReferences(type), Compile);
+
+    private static Type WithSameReferences(Type type)
+    {
+        if (type.GetElementType() is { } element)
+            return element.IsValueType ? type : typeof(object[]);
+
+        // Own fields come before inherited ones, so this is the first base class that adds a reference.
+        return ReferenceFields(type).First().DeclaringType!;
+    }
+
+    private static ReferenceReader Compile(Type type)
     {
         var method = new DynamicMethod(
             $"Read{type.Name}",

@@ -54,7 +54,7 @@ internal class TypeLayout
     // The Native AOT compiler recognizes the guard only if it stands alone.
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
     private static ReferenceReader? CompileReader(Type type) =>
-        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Compile(type) : null;
+        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Of(type) : null;
 
     private static bool IsKnownScalar(Type type) =>
         (type.IsValueType && Type.GetTypeCode(type) != TypeCode.Object)
