@@ -88,6 +88,56 @@ public sealed class RowTests : MeasuringTest
     }
 
     [Fact]
+    public void StaticCache_HasItsBytesFirst()
+    {
+        StaticCache.Pages.Add(new byte[Size]);
+
+        AssertFirst("StaticCache.Pages", new Captor(StaticCache.Pages[0]), typeof(StaticCache));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(20)]
+    public void PoolsOfTheProgram_HaveARow_AndNoBuffers(int pools)
+    {
+        MemoryRecount recount = Root.Recount([.. Enumerable.Range(0, pools).Select(_ => new PagePool(Size))]);
+
+        RecountedHolder first = recount.Holders[0];
+        Assert.Equal(
+            (pools == 1 ? "PagePool._idle" : "libraries", pools, 0),
+            (first.Name, first.Bytes / Size, first.BufferBytes)
+        );
+    }
+
+    [Fact]
+    public void CollectionOfAServiceProvider_IsABuffer_OnlyIfTheProgramHasItToo()
+    {
+        Channel<byte[]> queue = Channel.CreateUnbounded<byte[]>();
+        Assert.True(queue.Writer.TryWrite(new byte[Size]));
+        using var services = new System.ComponentModel.Design.ServiceContainer();
+        services.AddService(typeof(Channel<byte[]>), queue);
+        MemoryRecount alone = Root.Recount(services);
+        Assert.Equal((1, 0), (alone.HeldBytes / Size, alone.Holders[0].BufferBytes));
+
+        services.AddService(typeof(Inbox), new Inbox(queue, "inbox"));
+
+        AssertFirst("Inbox.Queue", services);
+    }
+
+    [Fact]
+    public void SuspendedMethodOfALibrary_NamesNoRow()
+    {
+        Channel<int> queue = Channel.CreateUnbounded<int>();
+        _ = queue
+            .Reader.ReadAllAsync(CancellationToken.None)
+            .GetAsyncEnumerator(CancellationToken.None)
+            .MoveNextAsync()
+            .AsTask();
+
+        Assert.Equal("libraries", Assert.Single(Root.Recount(queue).Holders).Name);
+    }
+
+    [Fact]
     public void FieldsInStructs_KeepTheirOwnNames()
     {
         var packed = new Packed { Pair = new(new byte[200], new byte[300]), After = new byte[128] };

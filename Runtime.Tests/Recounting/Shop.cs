@@ -156,6 +156,27 @@ namespace Shop
 
     internal sealed record LineCache<T>(List<T> Pages, Version? Version = null);
 
+    internal static class StaticCache
+    {
+        [MemTrace.LendsMemory]
+        public static readonly List<byte[]> Pages = [];
+    }
+
+    internal sealed class PagePool(int bytes) : System.Buffers.ArrayPool<byte>
+    {
+        private readonly Stack<byte[]> _idle = new([new byte[bytes]]);
+
+        public override byte[] Rent(int minimumLength) => _idle.Pop();
+
+        public override void Return(byte[] array, bool clearArray = false) => _idle.Push(array);
+    }
+
+    internal sealed record Inbox(
+        System.Threading.Channels.Channel<byte[]> Queue,
+        string Name,
+        IComparer<int>? Order = null
+    );
+
     internal sealed class Sleeper
     {
         private readonly Lazy<int> _lazy = new(() => Calls++);
