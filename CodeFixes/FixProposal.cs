@@ -21,6 +21,9 @@ internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceE
     /// <summary>The check cannot tell whether the edit is safe, so Fix All never applies it.</summary>
     public bool NeedsReview { get; init; }
 
+    /// <summary>The edit takes a copy in place of a borrow, so it is not held to <see cref="CountingCheck"/>.</summary>
+    public bool CopiesBorrow { get; init; }
+
     public bool EditsOnlyAttributes => Reach == FixReach.Member;
 
     /// <summary>Whether this is one of several proposals that differ only in their trace. Fix All never applies those.</summary>

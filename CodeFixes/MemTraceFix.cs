@@ -95,7 +95,7 @@ public abstract class MemTraceFix : CodeFixProvider
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
             var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
-            var title = best.NewDisposable is { } type ? $"{proposal.Title}, and add a 'Dispose' that the owner of each '{type.Name}' must call" : proposal.Title;
+            var title = best.OutlivesDispose ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
             if (best.HasUnreadCounter)
                 title += ", which nothing reads yet";
             context.RegisterCodeFix(await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false), shown);

@@ -52,18 +52,38 @@ public sealed class BudgetFixTests
         Assert.False(await workspace.FormatAsync("MT1007"));
     }
 
-    [Theory]
-    [InlineData("var area = (Area)_items.Count; using (budget.Lease(area, 8)) { }", "with which methods and arguments")]
-    [InlineData(QueryLease + "_ = new C(cache, budget);", "Make the class disposable")]
-    public async Task BudgetThatTheFixCannotUse_IsNotBypassedByANewCounter(string otherMember, string cause) =>
-        Assert.Contains(cause, Assert.Single(await FixRefusals.OfAsync(await OutboxAsync("", otherMember), "MT1007")));
+    [Fact]
+    public async Task BudgetThatTheFixCannotUse_IsNotBypassedByANewCounter()
+    {
+        FixWorkspace workspace = await OutboxAsync(
+            "",
+            "var area = (Area)_items.Count; using (budget.Lease(area, 8)) { }"
+        );
+
+        Assert.Contains(
+            "with which methods and arguments",
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+        );
+    }
+
+    [Fact]
+    public async Task BudgetThatWouldKeepTheBytesOfADroppedObject_IsReplacedByAGauge()
+    {
+        FixWorkspace workspace = await OutboxAsync("", QueryLease, disposal: "");
+
+        await workspace.FormatAllAsync();
+
+        Assert.DoesNotContain("Charge", await workspace.TextAsync());
+        Assert.Contains("Gauge(this", await workspace.TextAsync());
+        Assert.Empty((await OwnCacheRun.OfAsync(workspace)).Miscounts);
+    }
 
     [Fact]
     public async Task RunningTotalOfAnotherField_IsNotTakenForTheRelease()
     {
         FixWorkspace workspace = await OpenAsync(
             """
-            public class C(Blobs cache, Areas budget)
+            public class C(Blobs cache, Areas budget) : IDisposable
             {
                 private readonly List<byte[]> _writes = [];
                 private readonly List<byte[]> _reads = [];
@@ -79,6 +99,8 @@ public sealed class BudgetFixTests
                     _charged += row.Length;
                     _writes.Add(row);
                 }
+
+                public void Dispose() => _reads.Clear();
 
                 public void Commit()
                 {
@@ -137,10 +159,14 @@ public sealed class BudgetFixTests
     private static Task<FixWorkspace> OpenAsync(string source) =>
         FixWorkspace.CreateAsync([source, Library, OwnCacheRun.Library]);
 
-    private static Task<FixWorkspace> OutboxAsync(string sameMember, string otherMember) =>
+    private static Task<FixWorkspace> OutboxAsync(
+        string sameMember,
+        string otherMember,
+        string disposal = "_items.Clear();"
+    ) =>
         OpenAsync(
             $$"""
-            public class C(Blobs cache, Areas budget)
+            public class C(Blobs cache, Areas budget) : IDisposable
             {
                 private readonly Queue<byte[]> _items = [];
 
@@ -157,6 +183,8 @@ public sealed class BudgetFixTests
                 public void Drop() => _items.TryDequeue(out _);
 
                 public void Other() { {{otherMember}} }
+
+                public void Dispose() { {{disposal}} }
             }
             """
         );

@@ -16,13 +16,7 @@ public sealed class FixActionTests
     [InlineData("MT1004", "Remove the duplicate count of 'batch'")]
     [InlineData("MT1005", "Count 'batch' itself instead of a number", "Count 'batch' right after it is created")]
     [InlineData("MT1006", "Count 'batch' before the 'await' or 'yield'")]
-    [InlineData(
-        "MT1010",
-        "Count the bytes in '_queue' with a new field",
-        "Count the bytes in a new 'MemoryTrace' parameter of the constructor, and add a 'Dispose' that the owner of each 'QueuesPages' must call",
-        "Watch this field",
-        "Accept this holder"
-    )]
+    [InlineData("MT1010", "Count the bytes in '_queue' with a new field", "Watch this field", "Accept this holder")]
     [InlineData(
         "MT2001",
         "Release 'batch' with 'using'",
@@ -135,7 +129,7 @@ public sealed class FixActionTests
     [Theory]
     [InlineData(
         "class C { void Run(Cache cache) { Trace trace; var batch = cache.Take(); trace = new(); Sink.Use(trace); } }",
-        "it would cause CS0165: "
+        "the fix cannot write code here that the compiler accepts. Its edit would cause CS0165: "
     )]
     [InlineData(
         "class C { void Run(Cache cache, bool early) { var lease = cache.RentReported(); if (early) lease.Dispose(); Sink.Flag(); lease.Dispose(); } }",

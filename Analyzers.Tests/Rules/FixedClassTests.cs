@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Watching;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -45,6 +46,7 @@ public sealed class FixedClassTests
     [InlineData("class C : IDisposable", "public void Dispose() { }")]
     [InlineData("class C() : IDisposable", "public void Dispose() { }")]
     [InlineData("class C : IDisposable", "public void Dispose() => _rows.RemoveAt(0);")]
+    [InlineData("class C : MemoryStream", "")]
     public async Task Dispose_EndsTheGaugeOfANewCounter(string head, string members)
     {
         FixWorkspace workspace = await CreateAsync(head, Rows + members);
@@ -74,6 +76,69 @@ public sealed class FixedClassTests
 
         Assert.InRange(Measured(), PageSize, PageSize + 500);
         GC.KeepAlive(shared);
+    }
+
+    [Theory]
+    [InlineData("class C : IDisposable", "public void Close() => Dispose();\n    public void Dispose() { }")]
+    [InlineData(
+        "class C : IDisposable",
+        "public void Close() => ((IDisposable)this).Dispose();\n    public void Dispose() { }"
+    )]
+    [InlineData("class C : MemoryStream", "public Action Closer => Dispose;")]
+    [InlineData("class C : IDisposable", "int _users = 2;\n    public void Dispose() => _users--;")]
+    [InlineData("class C : Base", "", "public class Base : IDisposable { public void Dispose() { } }")]
+    public async Task RegistrationThatDisposeCannotEnd_StaysAfterIt_AndItsTitleSaysSo(
+        string head,
+        string members,
+        string otherFile = ""
+    )
+    {
+        FixWorkspace original = await CreateAsync(head, Rows + members, otherFile);
+        var actions = await original.ActionsAsync(Assert.Single(await original.FindingsAsync()));
+        List<object> owners = [];
+
+        foreach (string key in (string[])[StoredCount.Key, HolderWatch.Key])
+        {
+            var action = Assert.Single(actions, action => action.EquivalenceKey == key);
+            Assert.EndsWith("also after 'Dispose'", action.Title);
+            FixWorkspace workspace = original.Fork();
+            await workspace.ApplyAsync(action);
+            Type type = await TypeInAsync(workspace);
+            var owner = (IDisposable)Activator.CreateInstance(type)!;
+            owners.Add(owner);
+
+            owner.Dispose();
+            type.GetMethod("Add")!.Invoke(owner, null);
+
+            Assert.Equal(owners.Count, Measured() / PageSize);
+        }
+
+        GC.KeepAlive(owners);
+    }
+
+    [Theory]
+    [InlineData("_rows[0].Add(page);")]
+    [InlineData("if (_rows.TryGetValue(0, out var lane)) lane.Add(page);")]
+    [InlineData("foreach (var lane in _rows.Values) lane.Add(page);")]
+    [InlineData("var lanes = _rows; lanes[0].Add(page);")]
+    public async Task WatchOfGivenLanes_OutlivesTheObject_HoweverItFillsThem(string store)
+    {
+        string members = $$"""
+            private readonly Dictionary<int, List<byte[]>> _rows;
+                private readonly int _limit;
+                public C(Dictionary<int, List<byte[]>> lanes) => (_rows, _limit) = (lanes, 1);
+                public void Add() { var page = Pages.Get().ToArray(); {{store}} }
+                public void Dispose() => GC.KeepAlive(_limit);
+            """;
+        FixWorkspace workspace = await CreateAsync("class C : IDisposable", members);
+        await WatchAsync(workspace);
+        Dictionary<int, List<byte[]>> lanes = new() { [0] = [] };
+
+        HandleRequest(await TypeInAsync(workspace), lanes);
+        GC.Collect();
+
+        Assert.InRange(Measured(), PageSize, PageSize + 500);
+        GC.KeepAlive(lanes);
     }
 
     [Fact]
@@ -118,42 +183,6 @@ public sealed class FixedClassTests
     }
 
     [Fact]
-    public async Task NewDispose_AlsoReleasesTheFieldsThatWereCountedBefore()
-    {
-        const string Counted = """
-            private readonly Queue<string> _names = [];
-                public void Name(string name) { _names.Enqueue(name); trace.Add(2 * name.Length); }
-                public void Forget() => trace.Subtract(2 * _names.Dequeue().Length);
-            """;
-        FixWorkspace workspace = await CreateAsync("class C(MemoryTrace trace)", Rows + Counted);
-        await workspace.FormatAllAsync();
-        var (type, trace) = (await TypeInAsync(workspace), new MemoryTrace("own"));
-
-        using (var owner = (IDisposable)Activator.CreateInstance(type, trace)!)
-        {
-            type.GetMethod("Add")!.Invoke(owner, null);
-            type.GetMethod("Name")!.Invoke(owner, ["abc"]);
-            Assert.Equal(PageSize + 6, trace.TotalBytes);
-        }
-
-        Assert.Equal(0, trace.TotalBytes);
-    }
-
-    [Fact]
-    public async Task NewDispose_IsRefused_IfAnEarlierCountIsUnclear()
-    {
-        const string Mirrored = """
-            private readonly List<string> _names = [], _order = [];
-                public void Name(string name) { _names.Add(name); _order.Add(name); trace.Add(name.Length); }
-            """;
-        FixWorkspace workspace = await CreateAsync("class C(MemoryTrace trace)", Rows + Mirrored);
-
-        await workspace.FormatAllAsync();
-
-        Assert.DoesNotContain("Dispose", await workspace.TextAsync());
-    }
-
-    [Fact]
     public async Task FreshCopyInAWithExpression_IsNotCopiedAgain()
     {
         const string Members = """
@@ -170,7 +199,7 @@ public sealed class FixedClassTests
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void HandleRequest(Type type, List<byte[]> shared)
+    private static void HandleRequest(Type type, object shared)
     {
         using var handler = (IDisposable)Activator.CreateInstance(type, shared)!;
         type.GetMethod("Add")!.Invoke(handler, null);

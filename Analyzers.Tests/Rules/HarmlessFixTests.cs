@@ -25,6 +25,9 @@ public sealed class HarmlessFixTests
             /// <summary>The object or the static class that has the field '_held'.</summary>
             public static object? Holder { get; set; }
 
+            /// <summary>What an object keeps after 'Dispose' has ended its registration is not counted.</summary>
+            public static bool IsDisposed { get; set; }
+
             public static MemoryTrace Node(string name) => Default.Child(name);
 
             public static T Keep<T>(T holder) => (T)(Holder = holder!);
@@ -34,7 +37,7 @@ public sealed class HarmlessFixTests
                 var result = Scenario.Run(new Cache());
                 Default.Measure();
                 var field = (Holder as Type ?? Holder!.GetType()).GetField("_held", All | BindingFlags.Static)!;
-                return (result, Recount(field.GetValue(Holder)), Default.TotalBytes);
+                return (result, IsDisposed ? 0 : Recount(field.GetValue(Holder)), Default.TotalBytes);
             }
 
             private static long Recount(object? value) => value switch

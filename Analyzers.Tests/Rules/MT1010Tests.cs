@@ -1,6 +1,7 @@
 using System.Reflection;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Holding;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 
@@ -36,6 +37,8 @@ public sealed class MT1010Tests
 
     public static TheoryData<FixCase> Runs => FixCases.Of("MT1010Runs");
 
+    public static TheoryData<FixCase> Watched => FixCases.Of("MT1010Watched");
+
     public static TheoryData<FixCase> Unmeasured => FixCases.Of("MT1010Unmeasured");
 
     [Theory]
@@ -65,10 +68,27 @@ public sealed class MT1010Tests
         Assert.Equal(0, corrected.UncountedWrites);
         Assert.Equal(corrected.Counted, corrected.Visible());
         Assert.Equal(0, await corrected.EndAsync());
+        Assert.Equal(faulty.Results, corrected.Results);
+    }
 
-        // A copy of a slice keeps fewer bytes alive than the slice did.
-        if (!named.Name.EndsWith("_IsCopied", StringComparison.Ordinal))
-            Assert.Equal(faulty.Results, corrected.Results);
+    [Theory]
+    [MemberData(nameof(Watched))]
+    public async Task FieldWithoutAnExactCount_IsWatched_AndBehavesAsBefore(FixCase named)
+    {
+        FixCase item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
+        FixWorkspace workspace = await FixWorkspace.CreateAsync([.. item.Sources, Library]);
+        OwnCacheRun before = await OwnCacheRun.OfAsync(workspace);
+        await workspace.FormatAllAsync();
+        Assert.Equal(item.Sources[0], await workspace.TextAsync());
+
+        var actions = await workspace.ActionsAsync((await workspace.FindingsAsync())[0]);
+        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == HolderWatch.Key));
+
+        Assert.Empty(await workspace.FindingsAsync());
+        string isolated = (await workspace.TextAsync()).Replace("MemoryTrace.Default", "Roots.Default");
+        OwnCacheRun after = await OwnCacheRun.OfAsync(await FixWorkspace.CreateAsync([isolated, Library]));
+        Assert.Equal(before.Results, after.Results);
+        Assert.InRange(after.Visible(), Math.Max(1, after.Held), long.MaxValue);
     }
 
     [Theory]
@@ -106,17 +126,17 @@ public sealed class MT1010Tests
     }
 
     [Fact]
-    public async Task ClassThatTheProjectCreates_GetsACountThatNeedsNoDispose()
+    public async Task TraceThatOutlivesTheObject_GetsAGauge_AndAdditionsOnlyInTheEditor()
     {
-        FixWorkspace workspace = await QueueWithAsync("public static C Open(MemoryTrace trace) => new(new(), trace);");
+        FixWorkspace workspace = await QueueWithAsync("");
         var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
-        Assert.EndsWith("add a 'Dispose' that the owner of each 'C' must call", actions[1].Title);
+        Assert.EndsWith("also after its object is dropped", actions[1].Title);
 
         await workspace.FormatAllAsync();
 
         Assert.DoesNotContain("Dispose", await workspace.TextAsync());
         OwnCacheRun run = await OwnCacheRun.OfAsync(workspace);
-        Assert.Empty(run.Miscounts);
+        Assert.Equal(run.Held, run.Visible());
         Assert.Equal(0, await run.EndAsync());
     }
 
@@ -150,44 +170,7 @@ public sealed class MT1010Tests
     }
 
     [Theory]
-    [InlineData("", "")]
-    [InlineData("(int limit = 1)", "public int Limit => limit;")]
-    [InlineData("", "public C(Pages other) { _cache = other; }")]
-    [InlineData("", "public C() => _cache = new();")]
-    public async Task NewTraceParameter_GetsTheCount_AndIsOfferedOnlyInTheEditor(string parameters, string member)
-    {
-        FixWorkspace workspace = await FixWorkspace.CreateAsync([
-            $$"""
-            public class C{{parameters}}
-            {
-                private readonly Pages _cache = new();
-                private readonly Queue<byte[]> _items = [];
-
-                {{member}}
-
-                public long Held => _items.Sum(item => item.Length);
-
-                public void Add(string key) => _items.Enqueue(_cache.Get(key).Data);
-            }
-            """,
-            Library,
-        ]);
-        Assert.False(await workspace.ApplyAllAsync("MT1010", NewTrace.Key, FixAllScope.Document));
-
-        Diagnostic finding = Assert.Single(await workspace.FindingsAsync());
-        await workspace.ApplyAsync(
-            Assert.Single(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == NewTrace.Key)
-        );
-
-        OwnCacheRun run = await OwnCacheRun.OfAsync(workspace);
-        Assert.Empty(run.Miscounts);
-        Assert.Equal(0, await run.EndAsync());
-        Assert.Equal(0, run.Counted);
-    }
-
-    [Theory]
-    [InlineData("", "_items[key] = cache.Get(key).Data")]
-    [InlineData("", "_items.GetOrAdd(key, cache.Get(key).Data)")]
+    [InlineData("", "_items.TryAdd(key, cache.Get(key).Data)")]
     [InlineData(
         "[CountsMemory] private long _other; public void Count(int bytes) => _other += bytes;",
         "_items.TryAdd(key, cache.Get(key).Data)"

@@ -62,6 +62,8 @@ internal sealed class OwnCacheRun
     /// <summary>The trace without its gauges, which a timer reads.</summary>
     private long Charged => WithoutGauges(_trace.Snapshot());
 
+    public long Held => (long?)_held?.GetValue(_subject) ?? 0;
+
     public long Counted =>
         Charged
         + _subject
@@ -90,16 +92,17 @@ internal sealed class OwnCacheRun
         return run;
     }
 
-    /// <summary>The bytes in the trace, in the class's own properties for its counters, and in gauges of the program's <c>Roots.Default</c>.</summary>
+    /// <summary>The bytes in the trace with its gauges, in the class's own properties for its counters, and in the program's <c>Roots.Default</c>.</summary>
     public long Visible()
     {
         var root = (MemoryTrace)_subject.GetType().Assembly.GetType("Roots")!.GetField("Default")!.GetValue(null)!;
         root.Measure();
+        _trace.Measure();
         var readers = _subject
             .GetType()
             .GetProperties()
             .Where(reader => reader.Name.EndsWith("Bytes", StringComparison.Ordinal));
-        return Charged + root.TotalBytes + readers.Sum(reader => (long)reader.GetValue(_subject)!);
+        return _trace.TotalBytes + root.TotalBytes + readers.Sum(reader => (long)reader.GetValue(_subject)!);
     }
 
     /// <summary>Disposes the object twice, and returns what is left in the trace.</summary>
@@ -129,7 +132,7 @@ internal sealed class OwnCacheRun
             if (result is Task task)
                 await task;
         });
-        long held = (long?)_held?.GetValue(_subject) ?? 0;
+        long held = Held;
         object? shown = result is byte[] bytes ? bytes.Length : result as IConvertible;
         Results.Add($"{method.Name}: {shown}{thrown?.GetBaseException().GetType()}, holds {held}");
         if (Counted != held)

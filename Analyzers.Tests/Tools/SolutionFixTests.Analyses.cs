@@ -19,8 +19,8 @@ public sealed partial class SolutionFixTests
     }
 
     [Theory]
-    [InlineData(ObsoleteCounterAttribute, "it would cause CS0612")]
-    [InlineData(SharedQueue, "may change what '_items' holds")]
+    [InlineData(ObsoleteCounterAttribute, "would cause CS0612")]
+    [InlineData(SharedQueue, "gives '_items' to a caller")]
     public async Task FileThatFailsAmongOthers_KeepsItsTextAndGetsItsOwnReason(string member, string reason)
     {
         AddSpools("", member, "");

@@ -164,7 +164,7 @@ public sealed partial class SolutionFixTests
         Assert.Equal(["Cache._entries", "Cache._entries", "Index.Words", "Index.Sorted"], NodesIn(result));
         Assert.Equal(0, result.ExitCode);
         Assert.DoesNotContain("Not fixed", ReportOf(result));
-        Assert.Contains("1 warning before, 1 left.", ReportOf(result));
+        Assert.Contains("0 large holders left outside the trace.", ReportOf(result));
         Apply(result);
         Assert.Empty((await FixAsync(measurements: reports)).Files);
     }
@@ -272,13 +272,12 @@ public sealed partial class SolutionFixTests
     }
 
     [Theory]
-    [InlineData("Ended?.Invoke(this);", "Ended?.Invoke(this)")]
-    [InlineData("s_pool.Push(this);", "s_pool.Push(this)")]
-    [InlineData("if (--Users == 0) _items.Clear();", "--Users")]
-    [InlineData("Users = 0;", null)]
-    public async Task MeasuredWatch_EndsInDispose_UnlessTheObjectMayLiveOn(string disposal, string? signOfReuse)
+    [InlineData("Ended?.Invoke(this);", true)]
+    [InlineData("s_pool.Push(this);", true)]
+    [InlineData("if (--Users == 0) _items.Clear();", true)]
+    [InlineData("Users = 0;", false)]
+    public async Task MeasuredWatch_EndsInDispose_UnlessTheObjectMayLiveOn(string disposal, bool livesOn)
     {
-        var livesOn = signOfReuse is not null;
         var jobs = $$"""
             public sealed class Jobs : IDisposable
             {
@@ -304,8 +303,7 @@ public sealed partial class SolutionFixTests
         var result = await FixAsync(measurements: [Measurement((50, "Jobs._items"))]);
 
         Assert.Equal(0, result.ExitCode);
-        var note = Regex.Match(ReportOf(result), "'Jobs._items' ends only when .*, as '(.*)' suggests");
-        Assert.Equal(signOfReuse, note.Success ? note.Groups[1].Value : null);
+        Assert.Equal(livesOn, ReportOf(result).Contains("'Jobs._items' stays in the trace after 'Dispose'"));
         var program = await FixWorkspace.CreateAsync([$"{Assert.Single(result.Files).After}"]);
         var (type, trace) = ((await program.LoadAsync()).GetType("Jobs")!, new MemoryTrace("test"));
         using var owner = (IDisposable)Activator.CreateInstance(type, trace)!;
@@ -328,7 +326,7 @@ public sealed partial class SolutionFixTests
         Assert.Equal(name, new WatchedField(id, "Cache.cs").Name);
 
     [Fact]
-    public async Task CacheThatMayLiveOnAfterDispose_GetsNoGauge_AndAWatchOnlyWithAMeasurement()
+    public async Task CacheThatMayLiveOnAfterDispose_GetsRegistrationsThatOutliveIt()
     {
         _solution.Add(
             "App",
@@ -338,15 +336,11 @@ public sealed partial class SolutionFixTests
         );
         AddRuntime("App");
 
-        var (watched, measured) = (
-            await FixAsync(watches: true),
-            await FixAsync(measurements: [Measurement((50, "Cache._entries"))])
-        );
+        var result = await FixAsync(watches: true);
 
-        Assert.Empty(watched.Files);
-        Assert.Contains("may live on after 'Dispose'", Assert.Single(watched.Notes));
-        Assert.Equal([$"Cache._entries: {CacheWatch}"], RegistrationsIn(measured));
-        Assert.StartsWith("The watch of 'Cache._entries' ends only", Assert.Single(measured.Notes));
+        Assert.Equal([$"Cache._entries: {CounterGauge}", $"Cache._entries: {CountedWatch}"], RegistrationsIn(result));
+        Assert.DoesNotContain("?.Dispose()", $"{result.Files[0].After}");
+        Assert.Contains("'Cache._entries' stays in the trace after 'Dispose'", ReportOf(result));
     }
 
     [Fact]
@@ -389,7 +383,7 @@ public sealed partial class SolutionFixTests
     /// <summary>Such as <c>Cache._entries: Watch(…);</c></summary>
     private static IEnumerable<string> RegistrationsIn(FixResult result) =>
         from file in result.Files
-        from call in Regex.Matches($"{file.After}", """Child\("(.*?)"\)\.(.*?;)""")
+        from call in Regex.Matches($"{file.After}", """Child\("(.*?)"\)\s*\.(.*?;)""")
         select $"{call.Groups[1]}: {call.Groups[2]}";
 
     private static IEnumerable<string> NodesIn(FixResult result) =>

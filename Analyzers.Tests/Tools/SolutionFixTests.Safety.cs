@@ -37,12 +37,20 @@ public sealed partial class SolutionFixTests
         "each thread or asynchronous flow has its own value"
     )]
     [InlineData(
-        "class C() : IDisposable { " + OpenRows + "public void Dispose() { } }",
-        "'Dispose' could not end the watch"
+        "class C(List<byte[]>[] lanes) { private readonly List<byte[]> _rows = lanes[0]; " + AddRow + "}",
+        "holds only a part of a collection"
     )]
     [InlineData(
-        "class B : IDisposable { public void Dispose() { } } class C : B { " + Rows + AddRow + "}",
-        "has no 'Dispose' of its own"
+        "class C { private readonly List<byte[]> _rows; C(Dictionary<int, List<byte[]>> lanes) { lanes.TryGetValue(0, out var lane); _rows = lane!; } "
+            + AddRow
+            + "}",
+        "holds only a part of a collection"
+    )]
+    [InlineData(
+        "class C { private List<byte[]> _rows = []; public void Attach(List<byte[]> rows) => _rows = rows; "
+            + AddRow
+            + "}",
+        "is not set only by constructors"
     )]
     [InlineData(
         "class C(List<byte[]>? given) { private readonly List<byte[]> _rows = given; " + AddRow + "}",
@@ -90,7 +98,7 @@ public sealed partial class SolutionFixTests
     [InlineData(Rows + AddRow + "public void Double() => _rows.AddRange(_rows);", "'_rows.AddRange' may change")]
     [InlineData(
         "private readonly LinkedList<byte[]> _rows = new(); public void Add(Cache cache) => _rows.AddLast(cache.Get(0).ToArray()); public LinkedListNode<byte[]>? Oldest => _rows.First;",
-        "may change what '_rows' holds"
+        "gives '_rows.First' to a caller"
     )]
     [InlineData(
         "private readonly Queue<byte[]> _rows = new(); public void Add(Cache cache) => _rows.Enqueue(cache.Get(0).ToArray()); public void Take(byte[]?[] slots, int at) => _rows.TryDequeue(out slots[at++]);",
@@ -99,6 +107,18 @@ public sealed partial class SolutionFixTests
     [InlineData(
         "private readonly Dictionary<byte[], int> _rows; public C(IEqualityComparer<byte[]> byPrefix) => _rows = new(byPrefix); public void Add(Cache cache) => _rows.Add(cache.Get(0).ToArray(), 1); public void Drop(byte[] key) => _rows.Remove(key);",
         "finds a key that only equals its argument"
+    )]
+    [InlineData(
+        "private readonly System.Collections.Concurrent.ConcurrentDictionary<int, byte[]> _rows = []; public void Add(Cache cache) => _rows.GetOrAdd(0, cache.Get(0));",
+        "cannot write an update for '_rows.GetOrAdd(0, cache.Get(0))'"
+    )]
+    [InlineData(
+        "private readonly List<ArraySegment<byte>[]> _rows = []; public void Add(Cache cache) => _rows.Add([cache.Get(0)]);",
+        "may have slices"
+    )]
+    [InlineData(
+        "record Row(ReadOnlyMemory<byte> Data); private readonly List<Row> _rows = []; public void Add(Cache cache) => _rows.Add(new(cache.Get(0).AsMemory(1)));",
+        "may store a slice"
     )]
     [InlineData(Rows + AddRow + "public void Blank(int at) => _rows[at] = null!;", "'null!' may put null")]
     [InlineData(
@@ -119,6 +139,26 @@ public sealed partial class SolutionFixTests
     [InlineData(AddRow + "class Other { public object Fork() => base.MemberwiseClone(); }")]
     public async Task StatisticOrCloneOfAnotherClass_IsNoObstacle(string members) =>
         Assert.Empty((await FixWithRuntimeAsync($"class C {{ {Rows}{members} }}")).Left);
+
+    [Fact]
+    public async Task NodeThatAMethodWithoutAResultDrops_IsNoObstacle()
+    {
+        const string Members =
+            "private readonly LinkedList<byte[]> _rows = new(); public void Add(Cache cache) => _rows.AddLast(cache.Get(0).ToArray());";
+
+        Assert.Empty((await FixWithRuntimeAsync($"class C {{ {Members} }}")).Left);
+    }
+
+    [Theory]
+    [InlineData("class C() : IDisposable { " + OpenRows + "public void Dispose() { } }")]
+    [InlineData("class B : IDisposable { public void Dispose() { } } class C : B { " + Rows + AddRow + "}")]
+    public async Task ClassWhoseDisposeCannotEndTheCount_IsFixed_AndTheReportSaysSo(string source)
+    {
+        var result = await FixWithRuntimeAsync(source, watches: true);
+
+        Assert.Empty(result.Left);
+        Assert.Contains("'C._rows' stays in the trace after 'Dispose'", ReportOf(result));
+    }
 
     [Fact]
     public async Task NewCounterThatTheAnalysisDoubts_IsRefused()
@@ -151,7 +191,7 @@ public sealed partial class SolutionFixTests
         Assert.Equal(
             [
                 "Counted in MemoryTrace.Default: Plain._rows",
-                "Counted in 'trace': Traced",
+                "Counted in 'trace': Traced._rows",
                 "Counted in 'Counting._bytes': Counting",
             ],
             result.Totals

@@ -39,7 +39,7 @@ public sealed partial class SolutionFixTests : IDisposable
     }
 
     [Fact]
-    public async Task ClassThatBecomesDisposable_IsNamedInTheReport()
+    public async Task BudgetThatOutlivesTheObject_GetsNoCount_AndTheReportSaysWhy()
     {
         const string Budget = """
             public interface IBudget : IDisposable
@@ -52,8 +52,8 @@ public sealed partial class SolutionFixTests : IDisposable
 
         var result = await FixAsync();
 
-        Assert.Equal(["Outbox"], result.NewDisposables);
-        Assert.Contains("'Outbox' gets a 'Dispose'. Make sure that its owner calls it", ReportOf(result));
+        Assert.Empty(result.Files);
+        Assert.Contains("the bytes would stay in 'budget' when a 'Outbox' is dropped.", ReportOf(result));
     }
 
     [Fact]
@@ -92,8 +92,8 @@ public sealed partial class SolutionFixTests : IDisposable
     [Theory]
     [InlineData("public int Broken() => missing;", "Queues has errors")]
     [InlineData("[MemTrace.CountsMemory] public long Hot, Cold;", "Several traces or counters")]
-    [InlineData("public Queue<byte[]> Items => _items;", "may change what '_items' holds")]
-    [InlineData(ObsoleteCounterAttribute, "refused, because it would cause CS0612")]
+    [InlineData("public Queue<byte[]> Items => _items;", "gives '_items' to a caller")]
+    [InlineData(ObsoleteCounterAttribute, "that the compiler accepts. Its edit would cause CS0612")]
     public Task Warning_WithoutASafeFix_IsLeftWithTheReason(string member, string reason)
     {
         _solution.AddThreeProjects(OutboxWith(member));

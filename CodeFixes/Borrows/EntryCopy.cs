@@ -14,7 +14,9 @@ namespace MemTrace.CodeFixes.Borrows;
 internal static class EntryCopy
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        TraceChoice.Proposals(fault, "MemTrace.MT1007.Copy", " as a copy from 'TryCopyRange'", Edits);
+        TraceChoice
+            .Proposals(fault, "MemTrace.MT1007.Copy", " as a copy from 'TryCopyRange'", Edits)
+            .Select(proposal => proposal with { CopiesBorrow = true });
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)
     {

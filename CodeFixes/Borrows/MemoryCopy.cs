@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Counters;
 using MemTrace.CodeFixes.Editing;
@@ -17,7 +19,7 @@ internal static class MemoryCopy
             return [];
         var (title, key) = StoredCopy.AllOf(fault) switch
         {
-            [{ Change: var change }] when !StoreUses.ComparesElements(fault, change) => (
+            [{ Change: var change }] when IsFromEntryCache(fault) && !StoreUses.ComparesElements(fault, change) => (
                 $"Keep a counted copy in '{change.Store.Name}'",
                 StoredCount.Key
             ),
@@ -31,8 +33,18 @@ internal static class MemoryCopy
             key == ScopedCount.Key && LastReadOfLocal(fault, borrow) is { } read
                 ? new SourceEdit(fault.Source).InsertBefore(read, NewStatement.Line($"{borrow} = {copy};"))
                 : new SourceEdit(fault.Source).Replace(borrow, copy);
-        return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true }];
+        return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true, CopiesBorrow = true }];
     }
+
+    /// <summary>Such a borrow is invalid after its release, so a field cannot rely on what it shows later. Any other may be written while it is kept.</summary>
+    private static bool IsFromEntryCache(Fault fault) =>
+        fault
+            .Acquisition.AncestorsAndSelf()
+            .OfType<ExpressionSyntax>()
+            .Select(fault.SymbolOf)
+            .FirstOrDefault(member => member is IMethodSymbol or IPropertySymbol)
+            is { } lender
+        && KnownAssemblies.IsRuntime(lender.ContainingAssembly.Name);
 
     /// <summary>The statement around a local's last read, if an assignment before it would change only that read.</summary>
     private static StatementSyntax? LastReadOfLocal(Fault fault, ExpressionSyntax read)

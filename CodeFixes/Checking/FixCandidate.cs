@@ -7,9 +7,15 @@ namespace MemTrace.CodeFixes.Checking;
 /// <summary>An edit of a proposal that is about to be checked.</summary>
 internal sealed record FixCandidate(FixProposal Proposal, SourceEdit Edit, ImmutableArray<TextChange> Changes)
 {
+    private Task<string?>? _otherChange;
+
     /// <summary>Whether it is enough that the edit fixes the path which the finding shows.</summary>
     public bool IsStep { get; init; }
 
     /// <summary>Whether the edit may cause MT2001, because a release is added next.</summary>
     public bool IsReleasedNext { get; init; }
+
+    /// <summary>The result of the <see cref="CountingCheck"/>. A candidate is checked again whenever another one in its batch fails.</summary>
+    public Task<string?> WhatElseItDoesAsync(CancellationToken cancellationToken) =>
+        _otherChange ??= CountingCheck.ObjectionAsync(Edit, cancellationToken);
 }

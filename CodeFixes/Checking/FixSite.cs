@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
@@ -54,6 +55,15 @@ internal sealed class FixSite
 
     public bool IsPartlyFixed => _steps > 0 && !IsFixed;
 
+    /// <summary>Whether the candidate is a fix for a holder or a counter, which may do nothing but count.</summary>
+    public bool MustOnlyCount =>
+        Candidate!.Proposal is { CopiesBorrow: false, EditsOnlyAttributes: false }
+        && (
+            Fault.IsHolderFinding(Original)
+            || Original.Id == Descriptors.MT2008CounterMismatch.Id
+            || Original.Properties.Contains(FindingProperties.HolderKind, nameof(HolderKind.Field))
+        );
+
     /// <summary>Whether the candidate did its job, given what is left of the finding.</summary>
     public bool IsProgress(Diagnostic? left) =>
         left is null || (Candidate!.IsStep && HasOtherPath(left)) || IsOfNextCounter(left);
@@ -68,7 +78,9 @@ internal sealed class FixSite
     /// <summary>Whether an MT5001 may have taken the place of the finding, so that the warning is gone and the count is still wrong.</summary>
     public bool MayBeHiddenBy(Diagnostic doubt)
     {
-        if (Candidate!.Edit.WritesWholeCount)
+        if (Candidate!.Edit.MayRunUnderNativeAot)
+            return false;
+        if (Candidate.Edit.WritesWholeCount)
             return IsAboutSameHolder(doubt) || IsAboutNewCounter(doubt);
 
         // A doubt about a copy or another counter cannot hide a finding of this counter.
@@ -147,7 +159,7 @@ internal sealed class FixSite
         Next();
     }
 
-    private void Reject(string reason)
+    public void Reject(string reason)
     {
         _failure ??= reason;
 

@@ -30,13 +30,6 @@ internal static class CollectionAccess
     public static (string? Key, string? Value) ElementAt(CollectionChange change, string index) =>
         ElementAt(change.Store.HeldType(), $"{change.Receiver}", index);
 
-    /// <summary>The method with which a concurrent collection removes one element, and gives it out.</summary>
-    public static string? RemovalOf(ITypeSymbol collection) =>
-        MembersOf(collection, CollectionEffect.Remove, ElementTarget.AtKey)
-            .Concat(MembersOf(collection, CollectionEffect.Remove, ElementTarget.Output))
-            .FirstOrDefault()
-            ?.Name;
-
     /// <summary>The members of a class, or else those of an interface and the interfaces that it extends.</summary>
     private static IEnumerable<IMethodSymbol> MembersOf(
         ITypeSymbol collection,

@@ -25,7 +25,6 @@ internal sealed record CollectionCall(
             // A call that can refuse some of the elements does not tell which.
             (CollectionEffect.Insert, _) when Arguments is [_] && !Method.ContainingType.IsSet() =>
                 ChangeForm.InsertRange,
-            (CollectionEffect.GetOrInsert, _) when Arguments is [_, _] => ChangeForm.GetOrAdd,
             (CollectionEffect.Remove, var target) => FormOfRemoval(target),
             _ => null,
         };

@@ -64,24 +64,19 @@ internal sealed record CollectionChange(
         Form
             is ChangeForm.Insert
                 or ChangeForm.InsertRange
-                or ChangeForm.GetOrAdd
                 or ChangeForm.Replace
                 or ChangeForm.Assign
                 or ChangeForm.AssignIfNull
         && Value is not null;
 
     public bool Removes =>
-        !HasNewKey
-        && Form is not (ChangeForm.GetOrAdd or ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.AssignIfNull);
+        !HasNewKey && Form is not (ChangeForm.Insert or ChangeForm.InsertRange or ChangeForm.AssignIfNull);
 }
 
 internal enum ChangeForm
 {
     Insert,
     InsertRange,
-
-    /// <summary>The element is an argument, or the body of a lambda. It is inserted if the key is missing.</summary>
-    GetOrAdd,
 
     /// <summary>An assignment to an indexer.</summary>
     Replace,

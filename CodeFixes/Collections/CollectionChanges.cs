@@ -60,8 +60,8 @@ internal static class CollectionChanges
         !type.IsInSource() && ModelTable.Shipped.HasTag("counts", type.Name, "*") && !PlainSizes.Has(type);
 
     /// <summary>Whether the expression is another way to the collection before its dot, as a channel's reader is.</summary>
-    public static bool IsView(Fault fault, MemberAccessExpressionSyntax access) =>
-        fault.SymbolOf(access) is IPropertySymbol view
+    public static bool IsView(SemanticModel model, MemberAccessExpressionSyntax access) =>
+        model.GetSymbolInfo(access).Symbol is IPropertySymbol view
         && view.IsLibrary()
         && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
 
@@ -125,8 +125,6 @@ internal static class CollectionChanges
             ChangeForm.Drain => change.Node.Parent is ForEachStatementSyntax loop
                 ? SyntaxFactory.IdentifierName(loop.Identifier.Text)
                 : null,
-            ChangeForm.GetOrAdd => call[ArgumentRole.Element]
-                ?? (call[ArgumentRole.Factory] as SimpleLambdaExpressionSyntax)?.ExpressionBody,
             ChangeForm.InsertRange => call[ArgumentRole.Elements],
             ChangeForm.RemoveRange => call[ArgumentRole.Count],
             ChangeForm.RemoveWhere => call[ArgumentRole.Predicate],
@@ -145,7 +143,7 @@ internal static class CollectionChanges
         {
             ChangeForm.InsertRange => CanEnumerateAgain(fault, change.Value!, change),
             ChangeForm.RemoveWhere => change.Value is SimpleLambdaExpressionSyntax { ExpressionBody: not null },
-            ChangeForm.GetOrAdd or ChangeForm.RemoveAt => change.Value is not null,
+            ChangeForm.RemoveAt => change.Value is not null,
             // Without a key, the argument of a dictionary is a pair.
             ChangeForm.Insert or ChangeForm.Remove when change is { HasKeys: true, Key: null } => false,
             // The subtraction reads the place that an 'out' argument names.
@@ -235,7 +233,7 @@ internal static class CollectionChanges
     private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) =>
         receiver switch
         {
-            MemberAccessExpressionSyntax view when IsView(fault, view) => FieldOf(fault, view.Expression),
+            MemberAccessExpressionSyntax view when IsView(fault.Source.Model, view) => FieldOf(fault, view.Expression),
             IdentifierNameSyntax
             or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
                 when fault.SymbolOf(receiver) is { Kind: SymbolKind.Field or SymbolKind.Property } member => member,

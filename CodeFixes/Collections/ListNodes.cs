@@ -2,6 +2,7 @@ using MemTrace.Analyzers;
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -47,10 +48,10 @@ internal static class ListNodes
         var recipient = code.Parent switch
         {
             ArgumentSyntax { Parent.Parent: ExpressionSyntax call } => fault.SymbolOf(call),
-            ReturnStatementSyntax or ArrowExpressionClauseSyntax => model.GetEnclosingSymbol(
-                code.SpanStart,
-                fault.CancellationToken
-            ),
+            ReturnStatementSyntax
+            or ArrowExpressionClauseSyntax
+                when model.GetEnclosingSymbol(code.SpanStart, fault.CancellationToken) is IMethodSymbol function
+                    && Bodies.Returns(function) => function,
             _ => null,
         };
         var isShared = symbol is IFieldSymbol or IPropertySymbol && !IsPrivateOrLibrary(symbol);

@@ -41,9 +41,7 @@ internal static class StoreUses
 
         var unknown = Expressions.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
             ?? ListNodes.UnseenChange(fault, store.HeldType());
-        return unknown is not null
-            ? $"'{OneLine.Of(unknown.Parent?.FirstAncestorOrSelf<ExpressionSyntax>() ?? unknown)}' may change what '{store.Name}' holds in a way that the fix cannot count. Count it by hand."
-            : InactiveCode.Obstacle(fault.Type, store.Name);
+        return unknown is not null ? WhyUnknown(unknown, store) : InactiveCode.Obstacle(fault.Type, store.Name);
 
         bool IsKnownChange(ExpressionSyntax use) =>
             IsInitialization(fault, use)
@@ -53,6 +51,13 @@ internal static class StoreUses
             (isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use))
             && (!canResize || LocalUses.IsTransient(fault, use));
     }
+
+    /// <summary>A use that is no part of a larger expression is a result, or the value of a variable.</summary>
+    private static string WhyUnknown(SyntaxNode use, ISymbol store) =>
+        (use.Parent is ArgumentSyntax ? use.Parent.FirstAncestorOrSelf<ExpressionSyntax>() : use.Parent)
+            is ExpressionSyntax code
+            ? $"'{OneLine.Of(code)}' may change what '{store.Name}' holds in a way that the fix cannot count. Count it by hand."
+            : $"line {use.GetLocation().GetLineSpan().StartLinePosition.Line + 1} gives '{use}' to a caller or a variable, through which the fix cannot see its changes. Count it by hand.";
 
     /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
     public static bool ComparesElements(Fault fault, CollectionChange insertion) =>
@@ -91,11 +96,13 @@ internal static class StoreUses
         && Bodies.Around(use) is ConstructorDeclarationSyntax
         && StoreValues.IsNewAndEmpty(fault, assignment.Right);
 
-    public static bool OnlyReads(Fault fault, ExpressionSyntax use) =>
+    public static bool OnlyReads(Fault fault, ExpressionSyntax use) => OnlyReads(fault.Source.Model, use);
+
+    public static bool OnlyReads(SemanticModel model, ExpressionSyntax use) =>
         use.Parent switch
         {
-            MemberAccessExpressionSyntax view when CollectionChanges.IsView(fault, view) => OnlyReads(fault, view),
-            MemberAccessExpressionSyntax access => fault.SymbolOf(access) is { } member
+            MemberAccessExpressionSyntax view when CollectionChanges.IsView(model, view) => OnlyReads(model, view),
+            MemberAccessExpressionSyntax access => model.GetSymbolInfo(access).Symbol is { } member
                 && (
                     OperationAt(access, member) is { } operation
                         ? operation.Effect == CollectionEffect.Read
@@ -103,7 +110,7 @@ internal static class StoreUses
                 ),
             ElementAccessExpressionSyntax element => !Expressions.IsWritten(element),
             CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
-            _ => fault.Source.Model.GetTypeInfo(use, fault.CancellationToken).ConvertedType is { } type
+            _ => model.GetTypeInfo(use).ConvertedType is { } type
                 && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),
         };
 

@@ -16,20 +16,7 @@ internal sealed class ChangeUpdates(
     Func<string, string> newName
 )
 {
-    private string? _newElement;
-
     public Surroundings Code { get; } = new(fault, change.Node);
-
-    /// <summary>Inserts another element. <see cref="ElementSize.Value"/> in it stands for the old one.</summary>
-    public void ReplaceElement(string element)
-    {
-        NameOperandsBefore(change.Value!);
-        if (new ElementSize(element) is var template && template.Uses(ElementSize.Value) > 0)
-            element = template.For(key: null, Named(change.Value!, "item"));
-        _newElement = newName("copy");
-        Code.Before.Add(Expressions.Declaration(fault, _newElement, change.Value!, isConverted: true, element));
-        Code.Replace(change.Value!, _newElement);
-    }
 
     public void Add(AddTiming timing)
     {
@@ -42,12 +29,6 @@ internal sealed class ChangeUpdates(
                 $"foreach (var {each} in {Named(change.Value!, "items")})",
                 account.Add(SizeOf(each))
             );
-            return;
-        }
-
-        if (change.Form == ChangeForm.GetOrAdd)
-        {
-            AddIfMissing(timing);
             return;
         }
 
@@ -83,12 +64,6 @@ internal sealed class ChangeUpdates(
     {
         switch (change.Form)
         {
-            case ChangeForm.Replace when change.IsShared:
-                Code.Instead = AtomicReplacement();
-                break;
-            case ChangeForm.Clear when change.IsShared:
-                Code.Instead = RemovalOfEach();
-                break;
             case ChangeForm.RemoveWhere:
                 SubtractInPredicate((SimpleLambdaExpressionSyntax)change.Value!);
                 break;
@@ -114,68 +89,6 @@ internal sealed class ChangeUpdates(
         }
     }
 
-    /// <summary><c>GetOrAdd</c> does not tell whether it has added its element. <c>TryAdd</c> does.</summary>
-    private void AddIfMissing(AddTiming timing)
-    {
-        // The factory computes with the key after its conversion, as to 'long'.
-        var isConverted = !SymbolEqualityComparer.Default.Equals(fault.TypeOf(change.Key!), change.KeyType);
-        var key = isConverted ? Code.Name(change.Key!, () => newName("key")) : Key();
-        var (store, stored) = (change.Receiver, newName("stored"));
-        var element = change.Value!.Parent is SimpleLambdaExpressionSyntax factory ? Inlined(factory, key) : Element();
-        var attempt = $"if ({store}.TryAdd({key}, {stored}))";
-        NewStatement[] insertion =
-            timing == AddTiming.OnSuccess
-                ? [Block(attempt, account.Add(SizeOf(stored)), Line("break;"))]
-                : [account.Add(SizeOf(stored)), Block(attempt, Line("break;")), Subtraction(stored)];
-
-        var (model, position) = (fault.Source.Model, change.Node.SpanStart);
-        var type =
-            change.ValueType.IsReferenceType && model.GetNullableContext(position).AnnotationsEnabled()
-                ? change.ValueType.WithNullableAnnotation(NullableAnnotation.Annotated)
-                : change.ValueType;
-        Code.Before.Add(Line($"{type.ToMinimalDisplayString(model, position)} {stored};"));
-        Code.Before.Add(
-            Block($"while (!{store}.TryGetValue({key}, out {stored}))", [Line($"{stored} = {element};"), .. insertion])
-        );
-        Code.Replace(change.Node, stored);
-    }
-
-    private string Inlined(SimpleLambdaExpressionSyntax factory, string argument)
-    {
-        var parameter = fault.Source.Model.GetDeclaredSymbol(factory.Parameter, fault.CancellationToken);
-        return Expressions.Rewrite(factory.Body, part =>
-            SymbolFacts.Same(fault.SymbolOf(part), parameter) ? argument : null
-        );
-    }
-
-    /// <summary>Another thread could replace the element between a lookup and an assignment. Both would then subtract the same one.</summary>
-    private NewStatement AtomicReplacement()
-    {
-        var (store, key, value, old) = (change.Receiver, Key(), Element(), newName("old"));
-        return Block(
-            $"while (!{store}.TryAdd({key}, {value}))",
-            Block(
-                $"if ({store}.TryGetValue({key}, out var {old}) && {store}.TryUpdate({key}, {value}, {old}))",
-                Subtraction(old),
-                Line("break;")
-            )
-        );
-    }
-
-    /// <summary>A reset would lose what another thread has just added.</summary>
-    public NewStatement RemovalOfEach()
-    {
-        var (store, key, old) = (change.Receiver, newName("key"), newName("old"));
-        var remove = CollectionAccess.RemovalOf(change.Store.HeldType());
-        var subtraction = account.Subtract(size.For(key, old));
-        return change.HasKeys
-            ? Block(
-                $"foreach (var {key} in {store}.Keys)",
-                Block($"if ({store}.{remove}({key}, out var {old}))", subtraction)
-            )
-            : Block($"while ({store}.{remove}(out var {old}))", subtraction);
-    }
-
     /// <summary>A second run of the predicate could select other elements, for example if it reads a clock.</summary>
     private void SubtractInPredicate(SimpleLambdaExpressionSyntax predicate)
     {
@@ -192,7 +105,7 @@ internal sealed class ChangeUpdates(
     }
 
     /// <summary>For a change that does not tell what it removes.</summary>
-    public NewStatement SubtractionInAdvance()
+    private NewStatement SubtractionInAdvance()
     {
         var (store, old) = (change.Receiver, newName("old"));
         return change.Form switch
@@ -264,9 +177,6 @@ internal sealed class ChangeUpdates(
 
     private string Element()
     {
-        if (_newElement is not null)
-            return _newElement;
-
         var isCopy =
             change.Value == fault.Value
             || (change is { Inserts: true, Value: InvocationExpressionSyntax } && PlainSizes.Has(change.ValueType));

@@ -18,9 +18,6 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
     /// <summary>Whether the account measures the field already. If not, the same run of fixes may give it other bytes to count.</summary>
     public bool IsCountedAlready { get; init; }
 
-    /// <summary>The elements to insert in place of those that have views.</summary>
-    public Dictionary<CollectionChange, string> Copies { get; init; } = [];
-
     /// <summary>Completes the edit, after the last change.</summary>
     public SourceEdit Finish()
     {
@@ -112,8 +109,6 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         if (account is null)
             return true;
         var updates = new ChangeUpdates(fault, change, account, size, stem => NewName(stem, change));
-        if (Copies.TryGetValue(change, out var copy))
-            updates.ReplaceElement(copy);
 
         // Another thread may remove the element at once. If that subtraction comes first, a trace throws and a counter is negative.
         if (

@@ -1,7 +1,9 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
 using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -16,9 +18,10 @@ internal sealed class NewCounter
 
     /// <summary>The name without a prefix, as in <c>RowsBytes</c>.</summary>
     private readonly string _title;
+    private readonly string _reader;
     private readonly CounterGauge? _gauge;
 
-    private NewCounter(Fault fault, ISymbol holder, string stem, bool isAtomic)
+    private NewCounter(Fault fault, ISymbol holder, string stem, bool isAtomic, string? trace = null)
     {
         (_fault, _holder) = (fault, holder);
 
@@ -27,7 +30,10 @@ internal sealed class NewCounter
         var name = stem.Substring(prefix) + "Bytes";
         var field = NewMembers.FreeName(fault, NewMembers.FieldName(stem, "Bytes"));
         _title = char.ToUpperInvariant(name[0]) + name.Substring(1);
-        _gauge = CounterGauge.For(fault, holder, _title, owner => Read(owner + field));
+        _reader = NewMembers.FreeName(fault, "Get" + _title);
+        _gauge = CounterGauge.For(fault, holder, _title, trace, owner =>
+            IsRemotable ? $"{owner}{_reader}()" : Read(owner + field)
+        );
         Account = new(Accounts.NameOfCounter(field), field, isAtomic ? Accounts.NameOfInterlocked(fault) : null)
         {
             IsNew = true,
@@ -37,15 +43,24 @@ internal sealed class NewCounter
 
     public CounterAccount Account { get; }
 
+    public bool HasGauge => _gauge is not null;
+
+    /// <summary>Only <c>this</c> may pass a field of such an object by reference, so a gauge needs a method. Each stream is one.</summary>
+    private bool IsRemotable =>
+        !_holder.IsStatic && _holder.ContainingType.SelfAndBases().Any(type => type.Name == nameof(MarshalByRefObject));
+
     /// <summary>What protects the changes of a plain collection also protects its counter.</summary>
-    public static NewCounter? ForFields(Fault fault, List<ISymbol> fields)
+    /// <remarks>Of several traces in scope, the gauge gets the one that the class prefers.</remarks>
+    public static NewCounter? ForFields(Fault fault, List<ISymbol> fields, List<Account> inScope)
     {
         var changes = fields.SelectMany(fault.ChangesOf).ToList();
         var locks = changes.Select(change => Accounts.LockAround(change.Node)).Distinct().ToList();
         var isProtected = locks is [not null] || (locks is [null] && !changes.Exists(MayOverlap));
         var subtractsLate = changes.Exists(change => new RemovedElement(fault, change).LateUses.Count > 0);
+        var traces = inScope.OfType<TraceAccount>().Select(account => account.Name).ToList();
+        var trace = traces is [] ? null : TracePreference.Among(fault, traces)?.Text;
         return CanDeclare(fault)
-            ? new(fault, fields[0], fields[0].Name, isAtomic: !isProtected || subtractsLate)
+            ? new(fault, fields[0], fields[0].Name, isAtomic: !isProtected || subtractsLate, trace)
             : null;
 
         // Asynchronous calls can share a single value without any protection.
@@ -79,13 +94,16 @@ internal sealed class NewCounter
             edit.Flaw ??=
                 $"'{_holder.ContainingType.Name}' {cause}, and a new field would be copied or stored with it. Count the bytes by hand.";
         (edit.NewCounter, edit.HasUnreadCounter) = (Account.Target, _gauge is null);
+
         // A serializer would write a public property, and ignores a method.
-        return _gauge?.Declare(edit)
-            ?? edit.AddAfterFields(
-                _fault,
-                $"/// <summary>Returns the bytes that {(_holder is IMethodSymbol ? "running calls hold" : $"<c>{_holder.Name}</c> holds")}.</summary>",
-                $"public {type} {NewMembers.FreeName(_fault, "Get" + _title)}() => {Read(Account.Target)};"
-            );
+        var method = $"{type} {_reader}() => {Read(Account.Target)};";
+        if (_gauge is not null)
+            return _gauge.Declare(IsRemotable ? edit.AddLast(_fault, $"private {method}") : edit);
+        return edit.AddAfterFields(
+            _fault,
+            $"/// <summary>Returns the bytes that {(_holder is IMethodSymbol ? "running calls hold" : $"<c>{_holder.Name}</c> holds")}.</summary>",
+            $"public {method}"
+        );
     }
 
     /// <summary>A gauge or a metric reads from any thread, and takes no lock.</summary>

@@ -36,18 +36,8 @@ internal static class ScopedCount
             || NewCounter.ForCallsOf(fault, member) is not { } counter
         )
             return [];
-        return NewTrace
-            .Proposals(fault, member, trace => Edits(fault, trace))
-            .Prepend(
-                BudgetAccounts.OnlyWithoutBudget(
-                    fault,
-                    new(
-                        $"Count {fault.CopyName} with a new field",
-                        Key,
-                        Edits(fault, counter.Account).Select(counter.Declare)
-                    )
-                )
-            );
+        var edits = Edits(fault, counter.Account).Select(counter.Declare);
+        return [BudgetAccounts.OnlyWithoutBudget(fault, new($"Count {fault.CopyName} with a new field", Key, edits))];
     }
 
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>

@@ -34,6 +34,10 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
         if (!subtracts)
             return null;
 
+        // A lookup before the change could find another element than the one that leaves.
+        if (change is { IsShared: true, Form: ChangeForm.Replace or ChangeForm.Clear })
+            return $"'{OneLine.Of(change.Node)}' does not tell what it removes, and another thread may change that meanwhile. Use the 'Try' methods of the collection, or a lock.";
+
         var element = new RemovedElement(fault, change);
 
         if (pairing.Follows(change.Store) && UncountedTargetOf(change, element) is { } target)

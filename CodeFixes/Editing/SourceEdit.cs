@@ -43,11 +43,11 @@ internal sealed class SourceEdit(AnalyzedDocument source)
     /// <summary>Why the edit is wrong, though the check might pass it. It completes "This fix changes nothing, because".</summary>
     public string? Flaw { get; set; }
 
-    /// <summary>Why <c>Dispose</c> does not end the watch that the edit writes, or null.</summary>
-    public string? WhyWatchOutlivesDispose { get; set; }
+    /// <summary>Whether the edit gives a disposable class a watch or a gauge that <c>Dispose</c> does not end.</summary>
+    public bool OutlivesDispose { get; set; }
 
-    /// <summary>The class that the edit makes disposable, or null.</summary>
-    public INamedTypeSymbol? NewDisposable { get; set; }
+    /// <summary>Whether the edit writes a watch that may run under Native AOT. Its holder is then undecided, however the watch is written.</summary>
+    public bool MayRunUnderNativeAot { get; set; }
 
     /// <summary>Whether the edit declares a counter that no gauge reads.</summary>
     public bool HasUnreadCounter { get; set; }

@@ -24,9 +24,6 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
 
     public NewStatement? OnFailure { get; set; }
 
-    /// <summary>Takes the place of an operation whose result is not used.</summary>
-    public NewStatement? Instead { get; set; }
-
     /// <summary>The new local that gets the result, or null.</summary>
     public string? Variable =>
         operation.Parent?.Parent
@@ -97,9 +94,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         var staysInCondition = Before.Count == 0 && _host is null;
         if (anchor is null || !(staysInCondition || CanRunFirstIn(_host?.Guard is null ? anchor : _host.Expression)))
             return false;
-        if (Instead is not null && !IsDiscarded)
-            return false;
-        if (Instead is not null || _replaced.ContainsKey(operation))
+        if (_replaced.ContainsKey(operation))
             edit.Restated.Add(operation);
         if (_host is not null)
             return TryWriteInHost(edit, _host);
@@ -152,7 +147,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     private bool TryWriteInHost(SourceEdit edit, StatementHost host)
     {
         var same = host.Rewritten(part => part == Outermost ? Text : null);
-        if (StatementsFor(host, Instead ?? same) is not { } statements)
+        if (StatementsFor(host, same) is not { } statements)
             return false;
         if (Before.Count == 0 && statements is [var only] && only == same)
             ReplaceOperation(edit);

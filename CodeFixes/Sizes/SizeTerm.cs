@@ -12,6 +12,9 @@ internal sealed record SizeTerm(string Path, ITypeSymbol Type, string? Bytes)
     /// <summary>Whether the path may lead to another buffer at the removal than at the insertion.</summary>
     public bool IsReplaceable { get; init; }
 
+    /// <summary>Whether it has no size because it is a view in a nested collection, which may be a slice.</summary>
+    public bool MayBeSlice { get; init; }
+
     public bool IsText => Type.SpecialType == SpecialType.System_String;
 
     public bool IsInKey => IsWithin(ElementSize.Key);

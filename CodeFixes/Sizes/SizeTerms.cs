@@ -80,7 +80,7 @@ internal sealed class SizeTerms(Fault fault)
                 term with
                 {
                     Path = path,
-                    // No fix copies the views in a collection.
+                    MayBeSlice = Views.IsOne(term.Type),
                     Bytes =
                         term.Bytes is null || Views.IsOne(term.Type)
                             ? null

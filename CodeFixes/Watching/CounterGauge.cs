@@ -19,10 +19,10 @@ internal sealed class CounterGauge
     /// <summary>The method that registers at its first call. Null if the constructors do.</summary>
     private readonly string? _method;
 
-    private CounterGauge(Fault fault, ISymbol holder, string title, Func<string, string> read)
+    private CounterGauge(Fault fault, ISymbol holder, string title, string? trace, Func<string, string> read)
     {
         (_fault, _holder, _title) = (fault, holder, title);
-        _registration = new(holder, TraceMembers.Gauge, (owner, _) => read(owner));
+        _registration = new(holder, TraceMembers.Gauge, (owner, _) => read(owner)) { PreferredTrace = trace };
         var hasConstructorsHere =
             _registration.ObstacleIn(new(fault.Source)) is null
             && _registration.Constructors.TrueForAll(code => code.SyntaxTree == fault.Type.SyntaxTree);
@@ -36,9 +36,15 @@ internal sealed class CounterGauge
     /// <param name="fault">The finding.</param>
     /// <param name="holder">The member whose bytes are counted.</param>
     /// <param name="title">The counter's part in the names of new members.</param>
+    /// <param name="trace">The name of the trace to prefer, or null.</param>
     /// <param name="read">Writes a read of the counter. It gets the text before a member of the owner.</param>
-    public static CounterGauge? For(Fault fault, ISymbol holder, string title, Func<string, string> read) =>
-        TraceMembers.TypeIn(fault.Source.Model.Compilation) is null ? null : new(fault, holder, title, read);
+    public static CounterGauge? For(
+        Fault fault,
+        ISymbol holder,
+        string title,
+        string? trace,
+        Func<string, string> read
+    ) => TraceMembers.TypeIn(fault.Source.Model.Compilation) is null ? null : new(fault, holder, title, trace, read);
 
     public SourceEdit Declare(SourceEdit edit)
     {

@@ -28,17 +28,17 @@ internal static class GaugePreludes
                 } call
             }
         && fault.SymbolOf(call) is { DeclaringSyntaxReferences: [var helper] }
-        && OnlyRegistersOnce(helper.GetSyntax(fault.CancellationToken), fault)
+        && OnlyRegistersOnce(helper.GetSyntax(fault.CancellationToken), fault.Source.Model)
             ? $"{call};"
             : null;
 
     /// <summary>Its body is one test around a call of <c>Gauge</c>, so a further call changes nothing else.</summary>
-    private static bool OnlyRegistersOnce(SyntaxNode helper, Fault fault) =>
-        fault.Type.Contains(helper)
+    public static bool OnlyRegistersOnce(SyntaxNode helper, SemanticModel model) =>
+        helper.SyntaxTree == model.SyntaxTree
         && helper is MethodDeclarationSyntax { Body.Statements: [IfStatementSyntax { Else: null } once] }
         && once.DescendantNodes()
             .OfType<InvocationExpressionSyntax>()
-            .Select(fault.SymbolOf)
+            .Select(call => model.GetSymbolInfo(call).Symbol)
             .OfType<IMethodSymbol>()
             .Any(TraceMembers.IsGauge);
 }

@@ -25,7 +25,7 @@ internal static class HolderWatch
     }
 
     /// <summary>The edit, also for a project that lacks the runtime. Null if the finding names no field that can be edited.</summary>
-    public static SourceEdit? EditFor(Fault fault, bool mayOutliveDispose = false)
+    public static SourceEdit? EditFor(Fault fault)
     {
         if (DeclarationOf(fault) is not { } declaration || fault.Source.Beside(declaration.SyntaxTree) is not { } file)
             return null;
@@ -39,25 +39,15 @@ internal static class HolderWatch
                 ? "some of its bytes are counted already, and would be counted twice. Correct that count by hand."
             : UnannotatedCounter.Obstacle(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
         return obstacle is null
-            ? WatchEdit.Of(fault.Source, declaration, kind: null, mayOutliveDispose)
+            ? WatchEdit.Of(fault.Source, declaration, kind: null)
             : WatchEdit.Refuse(new(fault.Source), obstacle);
     }
 
     /// <summary>Why no field of a project can be watched, or null.</summary>
-    public static string? ObstacleIn(Project project)
-    {
-        var solution = project.Solution;
-        var native = solution
-            .GetProjectDependencyGraph()
-            .GetProjectsThatTransitivelyDependOnThisProject(project.Id)
-            .Select(id => solution.GetProject(id)!)
-            .OrderBy(above => above.AssemblyName, StringComparer.Ordinal)
-            .Prepend(project)
-            .FirstOrDefault(one => BuildProperties.IsForNativeAot(one.AnalyzerOptions));
-        return native is not null
+    public static string? ObstacleIn(Project project) =>
+        NativeAot.PublisherOf(project) is { } native
             ? $"{native.AssemblyName} is for Native AOT. Use a counter with a gauge."
             : SettingAgainstCode(project);
-    }
 
     /// <summary>Why no fix may write code in a project, or null.</summary>
     public static string? SettingAgainstCode(Project project) =>

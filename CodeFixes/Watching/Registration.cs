@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -14,11 +15,8 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>The field that keeps the registration for <c>Dispose</c>. Null if nothing ends it.</summary>
     private string? _field;
 
-    /// <summary>
-    /// Whether an object that may be used again after <c>Dispose</c> stays registered until it is collected. Otherwise it is refused.
-    /// That suits only a watch, which reads what the object really has and by default counts toward no limit.
-    /// </summary>
-    public bool MayOutliveDispose { get; init; }
+    /// <summary>The name of the trace to take if several are in scope, or null.</summary>
+    public string? PreferredTrace { get; init; }
 
     /// <summary>The written constructors that do not call another one. A primary constructor is its type's declaration.</summary>
     public List<SyntaxNode> Constructors { get; } =
@@ -50,10 +48,7 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>Adds the call to each constructor. If there is none, the given part of the class gets one, or a static field.</summary>
     public SourceEdit AddToConstructors(SourceEdit edit, TypeDeclarationSyntax type)
     {
-        if (MayOutliveDispose && RegistrationEnd.IsDue(member))
-            edit.WhyWatchOutlivesDispose = new Disposals(edit.Source, member.ContainingType).SignOfReuse;
-        if (edit.WhyWatchOutlivesDispose is null)
-            EndInDispose(edit, type, isReadOnly: true);
+        EndInDispose(edit, type, isReadOnly: true);
         foreach (var constructor in Constructors.Cast<ConstructorDeclarationSyntax>())
             AddTo(constructor, edit.At(constructor));
         if (Constructors is [] && member.IsStatic)
@@ -76,7 +71,8 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
         var arguments = member.IsStatic
             ? $"typeof({member.ContainingType.ToMinimalDisplayString(model, position)}), {modifier}_ => {lastArguments("", edit)}"
             : $"this, {modifier}self => {lastArguments("self.", edit)}";
-        var call = $"{TraceNode.Of(member, inScope, edit, position)}.{method}({arguments});";
+        var call =
+            $"{TraceNode.ParentOf(inScope, PreferredTrace, edit, position)}{TraceNode.ChildFor(member)}.{method}({arguments});";
         return NewStatement.Line(_field is null ? call : $"{_field} = {call}");
     }
 
@@ -91,6 +87,8 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     /// <summary>At its end, the object is complete. A constructor that can return early gets the call at its start.</summary>
     private void AddTo(ConstructorDeclarationSyntax constructor, SourceEdit edit)
     {
+        if (method == TraceMembers.Watch)
+            NativeAot.SuppressWarning(edit, constructor);
         var body = Bodies.Of(constructor)!;
         var returnsEarly = body.DescendantNodes()
             .OfType<ReturnStatementSyntax>()
@@ -132,11 +130,16 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
                 other.Locations[0].SourceTree == type.SyntaxTree && other.Locations[0].SourceSpan.Start < declared.Start
             );
         var call = Statement(initialized, edit, above.SpanStart);
+        foreach (var attribute in AttributesForCall(edit, type))
+            edit.AddFieldAfter(above, attribute);
         edit.AddFieldAfter(
             above,
             $"private static readonly {RegistrationEnd.TypeAt(edit, type)} {RegistrationEnd.NameFor(edit, type, member, method)} = {call.Head}"
         );
     }
+
+    private string[] AttributesForCall(SourceEdit edit, TypeDeclarationSyntax type) =>
+        method == TraceMembers.Watch ? NativeAot.AttributesOfNewMember(edit, type) : [];
 
     /// <summary>It has the accessibility of the constructor that the compiler wrote.</summary>
     private void Declare(TypeDeclarationSyntax type, SourceEdit edit)
@@ -147,6 +150,7 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
             type,
             [
                 "/// <summary>Creates an object whose bytes are in the memory trace.</summary>",
+                .. AttributesForCall(edit, type),
                 .. NewStatement.Braced($"{modifier} {type.Identifier.Text}()", call).Lines("", edit.Source.Layout),
             ]
         );

@@ -10,20 +10,24 @@ namespace MemTrace.CodeFixes.Watching;
 /// <summary>Writes the node that shows a member: the child <c>Type.member</c> of the only trace in scope, or else of <c>Default</c>.</summary>
 internal static class TraceNode
 {
-    /// <param name="member">The field, or the method whose calls hold the bytes.</param>
+    /// <summary>The call that gives the node of a field, or of the method whose calls hold the bytes.</summary>
+    public static string ChildFor(ISymbol member) => $".Child(\"{member.ContainingType.Name}.{member.Name}\")";
+
+    /// <summary>The trace to make that call on.</summary>
     /// <param name="inScope">The members and parameters that the new code may read, and that have their value by then.</param>
+    /// <param name="preferred">The name of the one to take if several are traces, or null.</param>
     /// <param name="edit">The edit of the file that gets the code.</param>
     /// <param name="position">The place of the code.</param>
-    public static string Of(ISymbol member, IEnumerable<ISymbol> inScope, SourceEdit edit, int position)
+    public static string ParentOf(IEnumerable<ISymbol> inScope, string? preferred, SourceEdit edit, int position)
     {
         // A field is preferred to a parameter, because it is often a child of that parameter.
         var traces = inScope
             .Where(IsTrace)
-            .GroupBy(trace => trace is IParameterSymbol)
+            .GroupBy(trace => (IsOther: trace.Name != preferred, IsParameter: trace is IParameterSymbol))
             .OrderBy(same => same.Key)
             .FirstOrDefault()
             ?.ToList();
-        var parent = traces switch
+        return traces switch
         {
             [var only] when AccessSlot.TypeOf(only)!.NullableAnnotation == NullableAnnotation.NotAnnotated => Read(
                 only
@@ -31,7 +35,6 @@ internal static class TraceNode
             [var only] => $"({Read(only)} ?? {Default()})",
             _ => Default(),
         };
-        return $"{parent}.Child(\"{member.ContainingType.Name}.{member.Name}\")";
 
         string Default() => NameOfType(TraceMembers.Type, edit, position) + ".Default";
 

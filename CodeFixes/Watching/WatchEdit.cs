@@ -13,15 +13,17 @@ namespace MemTrace.CodeFixes.Watching;
 /// <summary>Passes a field to <c>MemoryTrace.Watch</c>: with its owner in each constructor, or else in its initializer.</summary>
 internal static class WatchEdit
 {
+    private const int MaximumLineLength = 120;
+
     /// <summary>Returns an edit with a flaw if the field cannot be watched.</summary>
     /// <param name="source">Any file that sees the field.</param>
     /// <param name="declaration">The declaration of the field, in a file that can be edited.</param>
     /// <param name="kind">A member of <c>WatchKind</c>. Null for a holder.</param>
-    /// <param name="mayOutliveDispose">See <see cref="Registration.MayOutliveDispose"/>.</param>
-    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, string? kind, bool mayOutliveDispose)
+    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, string? kind)
     {
         var edit = new SourceEdit(source);
         var own = edit.At(declaration);
+        edit.MayRunUnderNativeAot = NativeAot.MayRun(own.Source.Document.Project);
         var field = own.Source.Model.GetDeclaredSymbol(declaration);
         if (field is not (IFieldSymbol or IPropertySymbol { GetMethod: not null }))
             return Refuse(edit, "only a field or a property can be watched. Store the value in a field.");
@@ -31,20 +33,14 @@ internal static class WatchEdit
             return Refuse(edit, $"{limit}, so a watch can miss its bytes. Count them by hand.");
 
         var values = new FieldValues(own.Source, field, declaration);
-        if (values.IsSharedCollection)
-            return values.AreNeverNull
-                ? WatchValues(field, values, edit, kind)
-                : Refuse(
-                    edit,
-                    $"'{field.Name}' is given a collection that may be null. Watch that collection where it is created."
-                );
+        if (values.IsGivenAndFilled)
+            return values.WhyGivenCannotBeWatched is { } cause
+                ? Refuse(edit, $"'{field.Name}' {cause}. Watch that collection where it is created.")
+                : WatchValues(field, values, edit, kind);
 
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
             owner + TraceNode.NameOf(field) + KindArgument(field, file, kind)
-        )
-        {
-            MayOutliveDispose = mayOutliveDispose,
-        };
+        );
         return registration.ObstacleIn(edit) is { } obstacle
             ? WithoutOwner(field, values, obstacle, edit, kind)
             : AddToConstructors(registration, edit, declaration);
@@ -75,23 +71,17 @@ internal static class WatchEdit
         string obstacle,
         SourceEdit edit,
         string? kind
-    )
-    {
-        if (RegistrationEnd.IsDue(field))
-            return Refuse(
-                edit,
-                $"{obstacle}, so 'Dispose' could not end the watch. Write an ordinary class with an ordinary constructor."
-            );
-        return values is { IsOnlyInitialized: true, AreNeverNull: true }
+    ) =>
+        values is { IsOnlyInitialized: true, AreNeverNull: true }
             ? WatchValues(field, values, edit, kind)
             : Refuse(
                 edit,
                 $"{obstacle}, and '{field.Name}' does not keep one object from its initializer. Make it a read-only collection."
             );
-    }
 
     private static SourceEdit WatchValues(ISymbol field, FieldValues values, SourceEdit edit, string? kind)
     {
+        edit.OutlivesDispose = RegistrationEnd.IsDue(field);
         foreach (var value in values.All)
             WatchValue(field, value, edit.At(value), KindArgument(field, edit.At(value), kind));
         return edit;
@@ -110,17 +100,33 @@ internal static class WatchEdit
         var constructors = field.ContainingType.InstanceConstructors.Where(one =>
             !field.IsStatic && one.DeclaringSyntaxReferences.Any(code => IsScopeOfValue(code.GetSyntax()))
         );
-        var node = TraceNode.Of(
-            field,
+        var parent = TraceNode.ParentOf(
             constructors.SelectMany(constructor => constructor.Parameters),
+            preferred: null,
             edit,
             value.SpanStart
         );
+
         // 'new()' and '[]' take their type from the field.
         var type = value is ObjectCreationExpressionSyntax or InvocationExpressionSyntax
             ? ""
             : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(model, value.SpanStart)}>";
-        edit.Insert(value.SpanStart, $"{node}.{TraceMembers.Watch}{type}(").Insert(value.Span.End, kind + ")");
+        string[] calls = [parent, TraceNode.ChildFor(field), $".{TraceMembers.Watch}{type}("];
+        var (layout, line) = (edit.Source.Layout, edit.Source.Text.Lines.GetLineFromPosition(value.SpanStart));
+        var fitsInLine = line.Span.Length + calls.Sum(call => call.Length) + kind.Length < MaximumLineLength;
+        var separator = fitsInLine ? "" : layout.EndOfLine + layout.IndentAt(value.SpanStart) + layout.Unit;
+        edit.Insert(value.SpanStart, string.Join(separator, calls)).Insert(value.Span.End, kind + ")");
+
+        // The build looks for the attribute on the member with the call, and a publication on the constructor that runs it.
+        var member = value.FirstAncestorOrSelf<MemberDeclarationSyntax>()!;
+        NativeAot.SuppressWarning(edit, member);
+        if (
+            member
+                is { Parent: TypeDeclarationSyntax { ParameterList: not null } primary }
+                    and not ConstructorDeclarationSyntax
+            && !field.IsStatic
+        )
+            NativeAot.SuppressWarning(edit, primary, "method: ");
 
         bool IsScopeOfValue(SyntaxNode constructor) =>
             value.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is { } written

@@ -24,15 +24,15 @@ internal static class FixReport
             output.WriteLine($"  {Words.Printable(file.PathFrom(folder))}");
         foreach (var total in result.Totals)
             output.WriteLine(Words.Printable(total));
-        foreach (var type in result.NewDisposables)
-            output.WriteLine(
-                $"'{type}' gets a 'Dispose'. Make sure that its owner calls it, or its bytes stay counted."
-            );
         foreach (var counter in result.UnreadCounters)
             output.WriteLine(
                 $"Nothing reads '{counter}' yet. Pass its new 'Get' method to a metric, or to MemoryTrace.Gauge of the package MemTrace."
             );
-        output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
+        output.WriteLine(
+            result.LeftHolders is { } holders
+                ? $"{Words.Count(holders.Count, "large holder")} left outside the trace."
+                : $"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left."
+        );
         foreach (var note in result.Notes)
             output.WriteLine(Words.Printable(note));
         report.PrintNotes(result.Check);

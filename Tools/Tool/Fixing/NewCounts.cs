@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -30,6 +31,9 @@ internal static class NewCounts
             .. from count in added.Distinct()
             group count.Subject by count.Total into total
             select $"Counted in {total.Key}: {string.Join(", ", total)}",
+            .. from count in added.Distinct()
+            where count.OutlivesDispose
+            select $"'{count.Subject}' stays in the trace after 'Dispose', until the garbage collector frees it.",
         ];
         if (
             added.Exists(count => count.Total.Contains(DefaultTrace)) && await OwnRoots.WarningAsync(edited) is { } root
@@ -64,7 +68,10 @@ internal static class NewCounts
                     Instance: { } parent,
                     Arguments: [{ Value.ConstantValue.Value: string node }]
                 } child,
-            } when TraceMembers.IsTrace(child.Type) => new(node, NameOf(parent.Syntax)),
+            } when TraceMembers.IsTrace(child.Type) => new(node, NameOf(parent.Syntax))
+            {
+                OutlivesDispose = OutlivesDispose((IInvocationOperation)code),
+            },
             IInvocationOperation call when contracts.For(call.TargetMethod).Reports => new(
                 owner,
                 NameOf(TargetOf(call))
@@ -88,6 +95,17 @@ internal static class NewCounts
             $"{total}".EndsWith(DefaultTrace, StringComparison.Ordinal) ? DefaultTrace : $"'{total}'";
     }
 
+    /// <summary>A disposable object registers itself or one of its values, and keeps no registration that it could end.</summary>
+    private static bool OutlivesDispose(IInvocationOperation call)
+    {
+        var isEnded = call.Parent is IAssignmentOperation && !TraceMembers.IsWatchOfValue(call.TargetMethod);
+        var isOfStaticField = call.Arguments[0].Value.Syntax is TypeOfExpressionSyntax;
+        return !isEnded
+            && !isOfStaticField
+            && call.SemanticModel!.GetEnclosingSymbol(call.Syntax.SpanStart) is { } member
+            && RegistrationEnd.IsDue(member);
+    }
+
     /// <summary>The receiver of <c>trace.Add(n)</c> and of <c>trace?.Add(n)</c>, or else the method.</summary>
     private static SyntaxNode TargetOf(IInvocationOperation call) =>
         call.Instance is { IsImplicit: false } or IConditionalAccessInstanceOperation
@@ -99,6 +117,8 @@ internal static class NewCounts
     /// <param name="Counter">The documentation ID of that counter, or null.</param>
     private sealed record Count(string Subject, string Total, string? Counter = null)
     {
+        public bool OutlivesDispose { get; init; }
+
         public bool IsInCounterNewTo(Compilation project) =>
             Counter is not null && DocumentationCommentId.GetFirstSymbolForDeclarationId(Counter, project) is null;
     }

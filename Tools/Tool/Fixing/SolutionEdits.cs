@@ -29,34 +29,28 @@ internal sealed class SolutionEdits(Solution loaded)
 
     public Task<FileEdit[]> FilesAsync(Solution edited) => Task.WhenAll(Edited(loaded, edited).Select(EditOfAsync));
 
-    /// <summary>The names of the classes that the edits have made disposable.</summary>
-    public Task<List<string>> NewDisposablesAsync(Solution edited) => NewNamesAsync(edited, DisposablesInAsync);
-
     /// <summary>The names of the counters that the edits have declared where the runtime is missing.</summary>
-    public Task<List<string>> NewUnreadCountersAsync(Solution edited) => NewNamesAsync(edited, UnreadCountersInAsync);
+    public async Task<List<string>> NewUnreadCountersAsync(Solution edited)
+    {
+        List<string> names = [];
+        foreach (var document in Edited(loaded, edited))
+        {
+            var old = await UnreadCountersInAsync(loaded.GetDocument(document.Id)!);
+            names.AddRange((await UnreadCountersInAsync(document)).Except(old));
+        }
+
+        return names;
+    }
 
     /// <inheritdoc cref="NewCounts.DescribeAsync"/>
     public Task<List<string>> TotalsAsync(Solution edited) =>
         NewCounts.DescribeAsync(loaded, edited, Edited(loaded, edited));
-
-    private async Task<List<string>> NewNamesAsync(Solution edited, Func<Document, Task<IEnumerable<string>>> namesIn)
-    {
-        List<string> names = [];
-        foreach (var document in Edited(loaded, edited))
-            names.AddRange((await namesIn(document)).Except(await namesIn(loaded.GetDocument(document.Id)!)));
-        return names;
-    }
 
     private static async Task<IEnumerable<string>> UnreadCountersInAsync(Document document) =>
         from type in await RuntimePackage.IsInAsync(document.Project) ? [] : await TypesInAsync(document)
         from member in type.GetMembers()
         where member.HasAttribute(nameof(CountsMemoryAttribute))
         select $"{type.Name}.{member.Name}";
-
-    private static async Task<IEnumerable<string>> DisposablesInAsync(Document document) =>
-        from type in await TypesInAsync(document)
-        where type.Interfaces.Any(contract => contract.SpecialType == SpecialType.System_IDisposable)
-        select type.ToDisplayString();
 
     private static async Task<IEnumerable<ITypeSymbol>> TypesInAsync(Document document)
     {

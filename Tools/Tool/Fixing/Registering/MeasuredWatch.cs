@@ -29,7 +29,7 @@ internal static class MeasuredWatch
             ? (Descriptors.MT1011UncountedCollection, HolderDiagnostic.PropertiesOf(HolderKind.Field, field))
             : (Descriptors.MT1010UncountedHolder, HolderDiagnostic.PropertiesOf(holder, holder.Stores[0]));
         var warning = Diagnostic.Create(rule, field.Locations[0], properties);
-        return HolderWatch.EditFor(Fault.TryCreate(source, warning, default)!, mayOutliveDispose: true)!;
+        return HolderWatch.EditFor(Fault.TryCreate(source, warning, default)!)!;
     }
 
     /// <summary>It is a delegate or a task, or a collection whose values are.</summary>

@@ -6,20 +6,9 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;
 
-/// <summary>Writes calls of <c>Watch</c> and <c>Gauge</c>. It keeps only edits that compile, and gives the reason for each other one.</summary>
+/// <summary>Writes calls of <c>Watch</c> and <c>Gauge</c>. It keeps only edits that compile and do nothing else, and gives the reason for each other one.</summary>
 internal sealed class Registrations(SolutionEdits edits)
 {
-    private readonly Dictionary<WatchedField, string> _outlivingDispose = [];
-
-    /// <inheritdoc cref="Registration.MayOutliveDispose"/>
-    public bool WatchesMayOutliveDispose { get; init; }
-
-    /// <summary>About the watches that <c>Dispose</c> does not end.</summary>
-    public IEnumerable<string> Notes =>
-        _outlivingDispose.Select(watch =>
-            $"The watch of '{watch.Key.Name}' ends only when its object is collected, because {watch.Value}."
-        );
-
     public Task<Solution> WatchAsync(
         Solution solution,
         IEnumerable<WatchedField> fields,
@@ -31,7 +20,7 @@ internal sealed class Registrations(SolutionEdits edits)
             (field, source, declaration) =>
             {
                 var kind = field.Kind == WatchKind.Holder ? null : $"{field.Kind}";
-                var edit = WatchEdit.Of(source, declaration, kind, WatchesMayOutliveDispose);
+                var edit = WatchEdit.Of(source, declaration, kind);
                 edit.Flaw ??= HolderWatch.ObstacleIn(source.Document.Project);
                 return edit;
             },
@@ -77,8 +66,8 @@ internal sealed class Registrations(SolutionEdits edits)
                     var edit = editOf(field, source, declaration);
                     if ((edit.Flaw ?? await MissingRuntimeAsync(source.Document.Project)) is { } obstacle)
                         throw new BadInputException(obstacle);
-                    if (edit.WhyWatchOutlivesDispose is { } cause)
-                        _outlivingDispose[field] = cause;
+                    if (await CountingCheck.ObjectionAsync(edit, default) is { } change)
+                        throw new BadInputException(change);
                     return await edits.CompleteAsync(
                         current,
                         SourceEdit.Apply(current, edit.Others.Prepend(edit).Where(file => !file.Changes.IsEmpty))
@@ -86,18 +75,12 @@ internal sealed class Registrations(SolutionEdits edits)
                 }
                 catch (BadInputException failure)
                 {
-                    Refuse(field, failure.Message);
+                    refuse(field, failure.Message);
                     return current;
                 }
             },
-            (field, error) => Refuse(field, $"that would cause {error}")
+            (field, error) => refuse(field, $"that would cause {error}")
         );
-
-        void Refuse(WatchedField field, string reason)
-        {
-            _outlivingDispose.Remove(field);
-            refuse(field, reason);
-        }
     }
 
     /// <exception cref="BadInputException">It has none that can be edited.</exception>
