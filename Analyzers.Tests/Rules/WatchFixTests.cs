@@ -95,6 +95,42 @@ public sealed class WatchFixTests
         Assert.DoesNotContain(actions, action => action.EquivalenceKey == HolderWatch.Key);
     }
 
+    [Theory]
+    [InlineData("class C", Items, 1)]
+    [InlineData("class C", "static " + Items, 1)]
+    [InlineData("class C", Items + "public C() { } public C(int size) { }", 2)]
+    [InlineData("class C(MemoryTrace trace)", Items, 2)]
+    public async Task WatchInAnAotCompatibleProject_SuppressesTheWarningOfTheBuild(
+        string head,
+        string members,
+        int attributes
+    )
+    {
+        var (workspace, _) = await CreateAsync(head, members);
+        workspace.Set("IsAotCompatible", "true");
+        var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
+
+        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == HolderWatch.Key));
+
+        Assert.Equal(
+            attributes,
+            Regex.Count(await workspace.TextAsync(), """UnconditionalSuppressMessage\("AOT", "IL3050""")
+        );
+        Assert.All(await workspace.FindingsAsync(), finding => Assert.Equal("MT5001", finding.Id));
+        Assert.Empty(await workspace.ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task WatchInAnInitializer_IsBrokenIntoLines()
+    {
+        var (workspace, _) = await CreateAsync("class C()", Items);
+        var actions = await workspace.ActionsAsync(Assert.Single(await workspace.FindingsAsync()));
+
+        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == HolderWatch.Key));
+
+        Assert.Contains("\n        .Watch<List<byte[]>>([]);", await workspace.TextAsync());
+    }
+
     /// <summary>All tests share the default trace, so each class gets a name of its own.</summary>
     private static async Task<(FixWorkspace, string Name)> CreateAsync(
         string head,

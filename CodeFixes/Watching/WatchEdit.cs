@@ -107,15 +107,10 @@ internal static class WatchEdit
             value.SpanStart
         );
 
-        // 'new()' and '[]' take their type from the field.
-        var type = value is ObjectCreationExpressionSyntax or InvocationExpressionSyntax
-            ? ""
-            : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(model, value.SpanStart)}>";
-        string[] calls = [parent, TraceNode.ChildFor(field), $".{TraceMembers.Watch}{type}("];
-        var (layout, line) = (edit.Source.Layout, edit.Source.Text.Lines.GetLineFromPosition(value.SpanStart));
-        var fitsInLine = line.Span.Length + calls.Sum(call => call.Length) + kind.Length < MaximumLineLength;
-        var separator = fitsInLine ? "" : layout.EndOfLine + layout.IndentAt(value.SpanStart) + layout.Unit;
-        edit.Insert(value.SpanStart, string.Join(separator, calls)).Insert(value.Span.End, kind + ")");
+        if (value.Parent?.Parent is TupleExpressionSyntax)
+            WatchAfterDeconstruction(field, value, edit, parent, kind);
+        else
+            WatchInPlace(field, value, edit, parent, kind);
 
         // The build looks for the attribute on the member with the call, and a publication on the constructor that runs it.
         var member = value.FirstAncestorOrSelf<MemberDeclarationSyntax>()!;
@@ -132,5 +127,35 @@ internal static class WatchEdit
             value.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is { } written
                 ? constructor == written
                 : constructor is TypeDeclarationSyntax;
+    }
+
+    private static void WatchInPlace(ISymbol field, ExpressionSyntax value, SourceEdit edit, string parent, string kind)
+    {
+        // 'new()' and '[]' take their type from the field.
+        var type = value is ObjectCreationExpressionSyntax or InvocationExpressionSyntax
+            ? ""
+            : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(edit.Source.Model, value.SpanStart)}>";
+        string[] calls = [parent, TraceNode.ChildFor(field), $".{TraceMembers.Watch}{type}("];
+        var (layout, line) = (edit.Source.Layout, edit.Source.Text.Lines.GetLineFromPosition(value.SpanStart));
+        var fitsInLine = line.Span.Length + calls.Sum(call => call.Length) + kind.Length < MaximumLineLength;
+        var separator = fitsInLine ? "" : layout.EndOfLine + layout.IndentAt(value.SpanStart) + layout.Unit;
+        edit.Insert(value.SpanStart, string.Join(separator, calls)).Insert(value.Span.End, kind + ")");
+    }
+
+    /// <summary>The analysis does not follow a watched value through a tuple, so the field is watched once it has that value.</summary>
+    private static void WatchAfterDeconstruction(
+        ISymbol field,
+        ExpressionSyntax value,
+        SourceEdit edit,
+        string parent,
+        string kind
+    )
+    {
+        var target = (field.IsStatic ? "" : "this.") + TraceNode.NameOf(field);
+        var call = NewStatement.Line($"{parent}{TraceNode.ChildFor(field)}.{TraceMembers.Watch}({target}{kind});");
+        if (value.FirstAncestorOrSelf<ArrowExpressionClauseSyntax>() is { } arrow)
+            edit.ToBlock(arrow, NewStatement.Line($"{arrow.Expression};"), call);
+        else
+            edit.InsertAfter(value.FirstAncestorOrSelf<StatementSyntax>()!, call);
     }
 }
