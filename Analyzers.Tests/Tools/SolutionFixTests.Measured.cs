@@ -103,6 +103,61 @@ public sealed partial class SolutionFixTests
         Assert.Equal([$"Cache._entries: {CountedWatch}"], RegistrationsIn(await FixAsync(watches: true)));
     }
 
+    [Theory]
+    [InlineData("Show(cache, static one => one.Bytes);", "trace.Gauge(owner, bytes)", true)]
+    [InlineData(
+        "Show(cache, Read); static long Read(Cache one) => one.Bytes;",
+        "trace.Gauge(owner, one => bytes(one))",
+        true
+    )]
+    [InlineData(
+        "List<Func<Cache, long>> all = []; all.Add(one => one.Bytes); Show(cache, all[0]);",
+        "trace.Gauge(owner, bytes)",
+        true
+    )]
+    [InlineData(
+        "Show(\"other\", text => text.Length); _ = new[] { cache }.Sum(one => one.Bytes);",
+        "trace.Gauge(owner, bytes)",
+        false
+    )]
+    [InlineData("Show(cache, static one => one.Bytes);", "Console.Write(bytes(owner))", false)]
+    public async Task CounterThatMayReachAGaugeThroughAHelper_GetsNoSecondOne(string use, string helper, bool mayReach)
+    {
+        var host = $$"""
+            class Host(MemTrace.MemoryTrace trace)
+            {
+                void Start(Cache cache) { {{use}} }
+                void Show<T>(T owner, Func<T, long> bytes) where T : class => {{helper}};
+            }
+            """;
+        _solution.Add("App", CountingCache + host);
+        AddRuntime("App");
+
+        var result = await FixAsync(watches: true);
+
+        string[] calls = mayReach ? [CountedWatch] : [CounterGauge, CountedWatch];
+        Assert.Equal(calls.Select(call => $"Cache._entries: {call}"), RegistrationsIn(result));
+        Assert.Equal(mayReach, result.Notes.Any(note => note.Contains("may reach one already")));
+    }
+
+    [Theory]
+    [InlineData(1000, true)]
+    [InlineData(1001, false)]
+    [InlineData(null, true)]
+    public async Task Measured_WatchesNoFieldOfAClassWithManyObjects(int? objects, bool isWatched)
+    {
+        _solution.Add("App", Cache + Index);
+        AddRuntime("App");
+        StoredRow row = new(["Index.Words"], 50) { Details = [new("field", Objects: objects)] };
+
+        var result = await FixAsync(measurements: [new(1, 100, [row])]);
+
+        Assert.Equal(isWatched, NodesIn(result).Contains("Index.Words"));
+        Assert.Equal(isWatched ? 0 : 1, result.ExitCode);
+        Assert.Equal(!isWatched, ReportOf(result).Contains("its class had 1,001 objects"));
+        Assert.Equal(objects is null, ReportOf(result).Contains("Measure again"));
+    }
+
     [Fact]
     public async Task CacheThatCannotBeWatched_IsNamed_AndIsNoFailure()
     {

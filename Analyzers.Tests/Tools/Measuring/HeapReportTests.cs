@@ -90,7 +90,7 @@ public sealed class HeapReportTests
         Assert.Equal((1, 40 * MB), ((int)json["version"]!, (long)json["liveBytes"]!));
         Assert.Equal(
             """
-            {"holders":["Shop.History.Seen"],"bytes":20000000,"cachedBytes":8000000,"state":"uncounted","details":[{"kind":"field","assembly":"App","id":"P:Shop.History.Seen","declaration":"App.cs(13,29)"}]}
+            {"holders":["Shop.History.Seen"],"bytes":20000000,"cachedBytes":8000000,"state":"uncounted","details":[{"kind":"field","assembly":"App","id":"P:Shop.History.Seen","declaration":"App.cs(13,29)","objects":1}]}
             """,
             json["rows"]![0]!.ToJsonString()
         );

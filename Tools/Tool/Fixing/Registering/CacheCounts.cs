@@ -66,7 +66,10 @@ internal sealed class CacheCounts
             [.. storage.Where(slot => !_watches.HasCallFor(slot)).Select(slot => slot.Field!)],
             isCharged && !isInTrace ? null : counter,
             isInTrace
-        );
+        )
+        {
+            MayHaveGauge = !isInTrace && !isCharged && counter is not null && _traceInputs.MayHave(counter),
+        };
     }
 
     /// <summary>
@@ -117,9 +120,14 @@ internal sealed class CacheCounts
 /// <param name="IsInTrace">A trace gets that count already.</param>
 internal sealed record CacheCount(ISymbol Storage, IReadOnlyList<ISymbol> Unwatched, ISymbol? Counter, bool IsInTrace)
 {
+    /// <summary>A function that reads the counter may reach a gauge. A second one would count the cache twice.</summary>
+    public bool MayHaveGauge { get; init; }
+
     /// <summary>The counter, if it needs a gauge and is declared in the source.</summary>
     public WatchedField? ToGauge =>
-        !IsInTrace && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] }
+        !IsInTrace
+        && !MayHaveGauge
+        && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] }
             ? WatchedField.Of(Counter)
             : null;
 }

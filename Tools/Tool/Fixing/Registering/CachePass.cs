@@ -76,7 +76,11 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
             return WatchKind.Cache;
         }
 
-        if (cache is { IsInTrace: false, ToGauge: null, Unwatched: not [] })
+        if (cache is { MayHaveGauge: true, Unwatched: not [] })
+            Notes.Add(
+                $"'{MemberWords.Of(cache.Counter!)}' gets no gauge, because a function that reads it may reach one already. If it does not, give it a Gauge."
+            );
+        else if (cache is { IsInTrace: false, ToGauge: null, Unwatched: not [] })
             Notes.Add(
                 $"'{MemberWords.Of(cache.Storage)}' is counted by '{MemberWords.Of(cache.Counter!)}', so a watch adds none of its bytes. If that count is not in the trace yet, give it a Gauge."
             );

@@ -9,6 +9,9 @@ namespace MemTrace.Tool.Fixing.Registering;
 /// <summary>Writes calls of <c>Watch</c> and <c>Gauge</c>. It keeps only edits that compile and do nothing else, and gives the reason for each other one.</summary>
 internal sealed class Registrations(SolutionEdits edits)
 {
+    /// <summary>The classes that get no registration.</summary>
+    public CrowdedClasses Crowded { get; init; } = new([]);
+
     public Task<Solution> WatchAsync(
         Solution solution,
         IEnumerable<WatchedField> fields,
@@ -64,6 +67,7 @@ internal sealed class Registrations(SolutionEdits edits)
                 {
                     var (source, declaration) = await DeclarationOfAsync(current, field);
                     var edit = editOf(field, source, declaration);
+                    edit.Flaw ??= Crowded.ObstacleFor(source.Model.GetDeclaredSymbol(declaration)!);
                     if ((edit.Flaw ?? await MissingRuntimeAsync(source.Document.Project)) is { } obstacle)
                         throw new BadInputException(obstacle);
                     if (await CountingCheck.ObjectionAsync(edit, default) is { } change)

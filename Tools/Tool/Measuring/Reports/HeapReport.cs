@@ -1,5 +1,6 @@
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring.Dumps;
+using MemTrace.Tool.Measuring.Graph;
 using MemTrace.Tool.Measuring.Source;
 using MemTrace.Tool.Reports;
 
@@ -17,6 +18,9 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
     public long LiveBytes { get; } = Rows.Sum(row => row.Bytes);
 
     public IReadOnlyList<TraceTotal> Traces { get; init; } = [];
+
+    /// <summary>For each instance field, the number of live objects that have it.</summary>
+    public IReadOnlyDictionary<Place, int> Objects { get; init; } = new Dictionary<Place, int>();
 
     /// <summary>The uncounted holders of the map that keep next to nothing.</summary>
     public IReadOnlyList<MapHolder> SmallWarnings { get; init; } = [];

@@ -48,6 +48,7 @@ internal static class HeapReportBuilder
         return new(map, [.. rows])
         {
             Traces = content.Traces,
+            Objects = ClassSizes.OfFields(content.Graph),
             SmallWarnings = [.. SmallWarnings(claims, holderAt, map, limit: live * WarningShare)],
             Doubt = DoubtAbout(content),
         };

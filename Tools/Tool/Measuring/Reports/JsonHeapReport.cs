@@ -45,7 +45,8 @@ internal static class JsonHeapReport
                         KindName(holder.Place.Kind),
                         holder.Place.Assembly is "" ? null : holder.Place.Assembly,
                         holder.Id,
-                        PositionOf(holder.Declaration)
+                        PositionOf(holder.Declaration),
+                        report.Objects.TryGetValue(holder.Place, out var objects) ? objects : null
                     )),
                 ],
                 Counters = row.Counters.Any()
@@ -114,7 +115,8 @@ internal sealed record StoredHolder(
     string Kind,
     string? Assembly = null,
     string? Id = null,
-    string? Declaration = null
+    string? Declaration = null,
+    int? Objects = null
 );
 
 internal sealed record StoredCounter(string Name, long Bytes);

@@ -1,0 +1,25 @@
+namespace MemTrace.Tool.Measuring.Graph;
+
+/// <summary>Counts the live objects that have an instance field, whatever it holds in them.</summary>
+internal static class ClassSizes
+{
+    /// <summary>An object has a field if it is of the class that declares it, or if any object of its type refers to something through it.</summary>
+    public static Dictionary<Place, int> OfFields(HeapGraph graph)
+    {
+        Dictionary<HeapType, int> objects = [];
+        HashSet<(int Place, HeapType Owner)> owners = [];
+        foreach (var node in Enumerable.Range(0, graph.Count).Where(node => graph.TypeOf(node).IsOwn))
+        {
+            var type = graph.TypeOf(node);
+            objects[type] = objects.GetValueOrDefault(type) + 1;
+            foreach (var reference in graph.ReferencesOf(node))
+                owners.Add((reference.Place, type));
+        }
+
+        var named = objects.Keys.ToLookup(type => type.Name);
+        return owners
+            .GroupBy(owner => graph.Places[owner.Place], owner => owner.Owner)
+            .Where(types => types.Key.Kind == PlaceKind.Field)
+            .ToDictionary(types => types.Key, types => types.Union(named[types.Key.Type]).Sum(type => objects[type]));
+    }
+}
