@@ -2,7 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes;
@@ -116,7 +116,7 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
         key is null
         && finding.Properties.ContainsKey(FindingProperties.Keeper)
         && fix.ProposalsFor(source, finding, cancellationToken).FirstOrDefault() is { } best
-        && FixProposal.KeyWithoutTrace(best.Key) is StoredCount.Key or StoredCount.OwnCounterKey;
+        && FixProposal.KeyWithoutTrace(best.Key) is FieldFix.Key or FieldFix.OwnCounterKey;
 }
 
 /// <summary>The findings to fix in one file.</summary>

@@ -1,4 +1,5 @@
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes;

@@ -8,8 +8,8 @@ using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Holding;
 
 namespace MemTrace.CodeFixes;
 

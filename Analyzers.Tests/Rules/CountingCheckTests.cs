@@ -1,4 +1,5 @@
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Counting;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
@@ -54,16 +55,13 @@ public sealed class CountingCheckTests
         AnalyzedDocument before = await OpenAsync(ClassWith(Numbered(chosen.Select(one => one.Plain))));
         List<string> counted = Numbered(chosen.Select(one => random.Next(4) == 0 ? one.Plain : one.Counted));
 
-        Assert.Null(CountingCheck.Difference(before, await OpenAsync(ClassWith(counted)), default));
+        Assert.Null(await DifferenceAsync(before, ClassWith(counted)));
         foreach (var (name, harm) in s_harms)
         {
             List<string> harmed = [.. counted];
             harm(harmed, random.Next(chosen.Length));
             string source = ClassWith(harmed);
-            Assert.True(
-                CountingCheck.Difference(before, await OpenAsync(source), default) is not null,
-                $"It {name}:\n{source}"
-            );
+            Assert.True(await DifferenceAsync(before, source) is not null, $"It {name}:\n{source}");
         }
     }
 
@@ -76,13 +74,7 @@ public sealed class CountingCheckTests
     {
         string source = ClassWith([]);
 
-        Assert.NotNull(
-            CountingCheck.Difference(
-                await OpenAsync(source),
-                await OpenAsync(source.Replace(part, replacement)),
-                default
-            )
-        );
+        Assert.NotNull(await DifferenceAsync(await OpenAsync(source), source.Replace(part, replacement)));
     }
 
     /// <summary>The last statement is the same in all methods.</summary>
@@ -107,6 +99,9 @@ public sealed class CountingCheckTests
                 }
             }
             """;
+
+    private static async Task<string?> DifferenceAsync(AnalyzedDocument before, string after) =>
+        CountingCheck.Difference(before, await OpenAsync(after), TestContext.Current.CancellationToken);
 
     private static async Task<AnalyzedDocument> OpenAsync(string source)
     {

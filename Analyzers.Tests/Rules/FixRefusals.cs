@@ -1,6 +1,6 @@
 using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -17,7 +17,7 @@ internal sealed class FixRefusals : FixHost
         AnalyzedDocument source = (await AnalyzedDocument.OfAsync(workspace.Document(0), host, default))!;
         Diagnostic[] findings = [.. (await source.ShownAsync(default)).Where(finding => finding.Id == rule)];
         Assert.NotEmpty(findings);
-        var run = new FixAllRun(FixWorkspace.FixOf(rule)!, rule == "MT2008" ? null : StoredCount.Key, default);
+        var run = new FixAllRun(FixWorkspace.FixOf(rule)!, rule == "MT2008" ? null : FieldFix.Key, default);
 
         Solution after = await run.FixAsync(source.Document.Project.Solution, [new(source, findings)]);
 

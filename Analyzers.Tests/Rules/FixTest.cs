@@ -1,5 +1,4 @@
-using MemTrace.CodeFixes.Holding;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Xunit;

@@ -2,8 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using MemTrace.CodeFixes.Counters;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
@@ -97,7 +96,7 @@ public sealed class FixedClassTests
         var actions = await original.ActionsAsync(Assert.Single(await original.FindingsAsync()));
         List<object> owners = [];
 
-        foreach (string key in (string[])[StoredCount.Key, HolderWatch.Key])
+        foreach (string key in (string[])[FieldFix.Key, HolderWatch.Key])
         {
             var action = Assert.Single(actions, action => action.EquivalenceKey == key);
             Assert.EndsWith("also after 'Dispose'", action.Title);

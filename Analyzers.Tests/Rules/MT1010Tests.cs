@@ -1,7 +1,5 @@
 using System.Reflection;
-using MemTrace.CodeFixes.Counters;
-using MemTrace.CodeFixes.Holding;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 
@@ -253,7 +251,7 @@ public sealed class MT1010Tests
 
     [Theory]
     [InlineData("public", "init", Acceptance.Key)]
-    [InlineData("private", "set", StoredCount.Key)]
+    [InlineData("private", "set", FieldFix.Key)]
     public async Task ActionThatNeedsAPerson_IsOfferedOnlyInTheEditor(string access, string setter, string key)
     {
         FixWorkspace workspace = await FixWorkspace.CreateAsync([

@@ -3,7 +3,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Analyzers.Tests.Tools;
-using MemTrace.CodeFixes.Holding;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Rules;

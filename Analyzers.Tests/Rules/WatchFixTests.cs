@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 

@@ -39,7 +39,7 @@ public sealed class InstalledFixTests(InstalledTool tool)
         var rules = Installed("MemTrace.Analyzers.dll").GetAnalyzers(LanguageNames.CSharp);
         var fix = Installed("MemTrace.CodeFixes.dll")
             .GetAssembly()
-            .CreateInstance(typeof(CodeFixes.Reporting.MT1010CountHolderFix).FullName!);
+            .CreateInstance(typeof(CodeFixes.Counting.MT1010CountHolderFix).FullName!);
 
         var finding = Assert.Single(await document.FindingsAsync(rules), finding => finding.Id == "MT1010");
         var actions = await document.ActionsAsync((CodeFixProvider)fix!, finding);

@@ -1,9 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.CodeFixes.Collections;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Sizes;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -21,16 +19,16 @@ internal static class MemoryCopy
         {
             [{ Change: var change }] when IsFromEntryCache(fault) && !StoreUses.ComparesElements(fault, change) => (
                 $"Keep a counted copy in '{change.Store.Name}'",
-                StoredCount.Key
+                FieldFix.Key
             ),
-            [] when wait is not null => ("Hold a counted copy across the 'await'", ScopedCount.Key),
+            [] when wait is not null => ("Hold a counted copy across the 'await'", LocalCopyFix.Key),
             _ => default((string?, string)),
         };
         var copy = Expressions.AsOperand($"{borrow}") + ".ToArray()";
 
         // A Debug build keeps each local alive across an 'await', so the copy replaces the borrow in its local where it can.
         var edit =
-            key == ScopedCount.Key && LastReadOfLocal(fault, borrow) is { } read
+            key == LocalCopyFix.Key && LastReadOfLocal(fault, borrow) is { } read
                 ? new SourceEdit(fault.Source).InsertBefore(read, NewStatement.Line($"{borrow} = {copy};"))
                 : new SourceEdit(fault.Source).Replace(borrow, copy);
         return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true, CopiesBorrow = true }];

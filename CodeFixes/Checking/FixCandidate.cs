@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis.Text;
 

@@ -1,9 +1,9 @@
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Copies;

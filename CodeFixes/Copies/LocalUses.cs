@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Models;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

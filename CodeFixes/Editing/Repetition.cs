@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
-using MemTrace.CodeFixes.Collections;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

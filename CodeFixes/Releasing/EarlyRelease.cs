@@ -1,4 +1,4 @@
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

@@ -1,5 +1,4 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -7,6 +6,7 @@ using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -27,7 +27,7 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 
         // What is kept is released later, by whoever keeps it.
         if (fault.IsKept)
-            return StoredCount.Proposals(fault).Append(Ownership.Proposal(fault));
+            return FieldFix.Proposals(fault).Append(Ownership.Proposal(fault));
         if (fault.KeptOn == KeptOn.FaultyPath)
             return [];
         // Other code may keep the buffer or a slice of it. After a release, the pool would give the same memory to a second user.
@@ -39,20 +39,20 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
     {
         yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", "MemTrace.MT2001.Copy", WholeReport.ByCopy(fault));
         yield return new FixProposal("Release the copy before it is replaced or removed", "MemTrace.MT2001.Lost", OwnedLosses.Edits(fault, ReleaseWriter.Ways));
-        foreach (var proposal in ChangeCount.Proposals(fault, account => new Pairing(fault, account).Stores.Any(store => store.Name == fault.Local)))
+        foreach (var proposal in CounterUpdateFix.Proposals(fault, account => new Pairing(fault, account).Stores.Any(store => store.Name == fault.Local)))
             yield return proposal;
         if (!HasFixedRelease(fault))
         {
             yield return new FixProposal($"Release {fault.CopyName} with 'using'", "MemTrace.MT2001.Using", Usings(fault));
-            yield return new FixProposal($"Release {fault.CopyName} in a 'finally' block", "MemTrace.MT2001.Finally", FinallyRelease.Edits(fault, Releases(fault)).Concat(ScopedCount.Releases(fault)));
+            yield return new FixProposal($"Release {fault.CopyName} in a 'finally' block", "MemTrace.MT2001.Finally", FinallyRelease.Edits(fault, Releases(fault)).Concat(LocalCopyFix.Releases(fault)));
         }
 
         yield return new FixProposal($"Release {fault.CopyName} on the path that misses it", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
 
         // This one also works for a size that cannot be read again, because it keeps the size in a local.
-        if (new CopyUpdates(fault).Reports.Exists(report => !ScopedCount.IsRepeatable(fault, report.Amount)))
+        if (new CopyUpdates(fault).Reports.Exists(report => !LocalCopyFix.IsRepeatable(fault, report.Amount)))
         {
-            foreach (var proposal in ScopedCount.Proposals(fault))
+            foreach (var proposal in LocalCopyFix.Proposals(fault))
                 yield return proposal;
         }
     }

@@ -1,10 +1,10 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Releasing;

@@ -1,6 +1,6 @@
 using System.Composition;
 using MemTrace.CodeFixes.Copies;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Copies;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -25,7 +25,7 @@ internal static class NumberRelease
         {
             var account = Accounts.LockedAt(fault, counter, fault.Source.Root.FindToken(place.Position).Parent!);
             NewStatement[] subtraction = [account.Subtract(added.AmountText)];
-            return ScopedCount.IsRepeatable(fault, added.Amount) ? [subtraction] : [];
+            return LocalCopyFix.IsRepeatable(fault, added.Amount) ? [subtraction] : [];
         }
 
         if (fault.HasReleaseHalf || !fault.Calls.Reports.IsEmpty)

@@ -1,8 +1,8 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.CodeFixes.Collections;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

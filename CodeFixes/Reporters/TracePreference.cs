@@ -1,5 +1,5 @@
-using MemTrace.CodeFixes.Budgets;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 

@@ -1,11 +1,11 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -17,7 +17,7 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        foreach (var proposal in StoredCount.Proposals(fault))
+        foreach (var proposal in FieldFix.Proposals(fault))
             yield return proposal;
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
@@ -27,7 +27,7 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
         var needsOwner = fault is { HasReleaseHalf: true, KeptOn: KeptOn.FaultyPath, IsKept: false };
         foreach (var proposal in needsOwner ? [] : TraceChoice.Proposals(fault, "MemTrace.MT1001.Report", string.Empty, Reports))
             yield return proposal with { MayNeedRelease = true };
-        foreach (var proposal in ScopedCount.Proposals(fault))
+        foreach (var proposal in LocalCopyFix.Proposals(fault))
             yield return proposal;
         if (CanReturnCopies(fault))
             yield return HandOn.Proposal(fault, fault.Acquisition);

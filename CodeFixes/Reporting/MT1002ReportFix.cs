@@ -1,9 +1,9 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -15,15 +15,15 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        foreach (var proposal in StoredCount.Proposals(fault))
+        foreach (var proposal in FieldFix.Proposals(fault))
             yield return proposal;
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
         // One report right after the copy is made reads best, and holds when an exception leaves.
         yield return new FixProposal($"Count {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once)) { MayNeedRelease = true };
-        foreach (var proposal in ScopedCount.Proposals(fault))
+        foreach (var proposal in LocalCopyFix.Proposals(fault))
             yield return proposal;
-        yield return new FixProposal($"Add the size of {fault.CopyName} right after it is created", "MemTrace.MT1002.Earlier", EarlierCount.Edits(fault));
+        yield return new FixProposal($"Add the size of {fault.CopyName} right after it is created", "MemTrace.MT1002.Earlier", EarlyAdditionEdit.Edits(fault));
         if (fault.IsAlsoReportedTwice)
             yield break;
         foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1002.Path", " on the path that misses it", static chosen => Everywhere(chosen, MissingPath.Edits)))

@@ -1,5 +1,4 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -7,6 +6,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 
@@ -29,7 +29,7 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         if (allowsBytes)
             yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));
         // The amount is right, but one path subtracts it without adding it.
-        foreach (var proposal in new CopyUpdates(fault).Releases.Exists(release => release.Node.Contains(fault.Node)) ? ScopedCount.Proposals(fault) : [])
+        foreach (var proposal in new CopyUpdates(fault).Releases.Exists(release => release.Node.Contains(fault.Node)) ? LocalCopyFix.Proposals(fault) : [])
             yield return proposal;
 
         // A copy that has a release should be reported itself. A checked conversion would only hide that.

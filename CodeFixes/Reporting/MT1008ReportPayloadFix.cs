@@ -1,5 +1,5 @@
 using System.Composition;
-using MemTrace.CodeFixes.Counters;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 
@@ -9,5 +9,5 @@ namespace MemTrace.CodeFixes.Reporting;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1008ReportPayloadFix)), Shared]
 public sealed class MT1008ReportPayloadFix() : MemTraceFix("MT1008")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault) => ScopedCount.Proposals(fault);
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) => LocalCopyFix.Proposals(fault);
 }

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Checking;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;

@@ -1,6 +1,6 @@
 using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
-using MemTrace.CodeFixes.Watching;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Reports;
 using Microsoft.CodeAnalysis;

@@ -6,8 +6,8 @@ using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Watching;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;

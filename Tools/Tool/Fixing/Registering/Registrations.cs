@@ -1,6 +1,6 @@
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Watching;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 

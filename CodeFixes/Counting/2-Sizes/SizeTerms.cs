@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Copies;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Counting;
+
+/// <summary>
+/// Lists the buffers and strings that a value of a type keeps alive. One that cannot be measured is listed without a size, so that
+/// no fix takes a part for the whole.
+/// </summary>
+internal sealed class SizeTerms(Fault fault)
+{
+    /// <summary>An element that refers to more objects leads into the rest of the program, and has no size of its own.</summary>
+    private const int MaximumObjects = 64;
+
+    private readonly Stack<ITypeSymbol> _enclosing = [];
+    private int _objects;
+
+    public List<SizeTerm> Of(string path, ITypeSymbol type)
+    {
+        var mayBeNull = type.IsReferenceType && type.NullableAnnotation != NullableAnnotation.NotAnnotated;
+        if (type.IsUnmanagedType || type.TypeKind is TypeKind.Delegate or TypeKind.TypeParameter)
+            return [];
+        if (PlainSizes.Of(path, type, mayBeNull) is { } length)
+            return [new(path, type, length)];
+        if (_enclosing.Contains(type, SymbolEqualityComparer.Default) || ++_objects > MaximumObjects)
+            return [new(path, type, Bytes: null)];
+
+        _enclosing.Push(type);
+        var terms = EntryMembers.AreKnown(type) ? OfEntry(path, type) : OfLibraryType(path, type);
+        _enclosing.Pop();
+        return mayBeNull ? terms.ConvertAll(term => ZeroIf($"{path} is null", term)) : terms;
+    }
+
+    private List<SizeTerm> OfEntry(string path, ITypeSymbol type) =>
+        [
+            .. from member in EntryMembers.Of(fault, type)
+            let inner = $"{path}.{NewNames.Escaped(member.Name)}"
+            from term in Of(inner, member.Type)
+            let guarded = IsImmutableArray(member.Type) ? ZeroIf($"{inner}.IsDefault", term) : term
+            select term with
+            {
+                Bytes = member.IsReadable ? guarded.Bytes : null,
+                IsReplaceable = term.IsReplaceable || !member.IsFixed,
+            },
+        ];
+
+    private List<SizeTerm> OfLibraryType(string path, ITypeSymbol type)
+    {
+        if (type.WithoutNullable() is var value && !ReferenceEquals(value, type))
+            return Of($"{path}.Value", value).ConvertAll(term => ZeroIf($"{path} is null", term));
+
+        var isCollection =
+            type is IArrayTypeSymbol { Rank: 1 } || IsImmutableArray(type) || CollectionChanges.IsCollection(type);
+        if (isCollection && TypeShapes.SequenceElement(type) is { IsUnmanagedType: false } item)
+            return OfItems(path, type, item);
+
+        // The content of a task, a 'Lazy' or a memory owner cannot be read at any time.
+        var contents = type is IArrayTypeSymbol array
+            ? [array.ElementType]
+            : (type as INamedTypeSymbol)?.TypeArguments ?? [];
+        var hasBuffer =
+            (ByteHolders.IsOne(type) && !contents.IsEmpty)
+            || contents.Any(content =>
+                content.SpecialType == SpecialType.System_Byte || Of(path, content).Exists(term => !term.IsText)
+            );
+        return hasBuffer ? [new(path, type, Bytes: null)] : [];
+    }
+
+    private List<SizeTerm> OfItems(string path, ITypeSymbol collection, ITypeSymbol item)
+    {
+        var name = path.StartsWith("part", StringComparison.Ordinal) ? $"part{_enclosing.Count}" : "part";
+        return Of(name, item)
+            .ConvertAll(term =>
+                term with
+                {
+                    Path = path,
+                    MayBeSlice = Views.IsOne(term.Type),
+                    Bytes =
+                        term.Bytes is null || Views.IsOne(term.Type)
+                            ? null
+                            : $"{path}.Sum({name} => (long){Expressions.AsOperand(term.Bytes)})",
+                    IsReplaceable = term.IsReplaceable || !IsImmutableArray(collection),
+                }
+            );
+    }
+
+    private static bool IsImmutableArray(ITypeSymbol type) => type.Name == nameof(ImmutableArray);
+
+    private static SizeTerm ZeroIf(string condition, SizeTerm term) =>
+        term.Bytes is null ? term : term with { Bytes = $"{condition} ? 0 : {term.Bytes}" };
+}

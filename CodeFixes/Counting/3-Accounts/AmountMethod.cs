@@ -1,0 +1,48 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Copies;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.CodeFixes.Counting;
+
+/// <summary>A method that reports or releases a number of bytes, which may be any of its parameters.</summary>
+/// <param name="Symbol">The method. The receiver of an extension method is none of its parameters.</param>
+/// <param name="Amount">The parameter for the bytes.</param>
+/// <param name="Contract">The contract of that parameter.</param>
+internal sealed record AmountMethod(IMethodSymbol Symbol, IParameterSymbol Amount, ParameterContract Contract)
+{
+    public bool Releases => Contract.Releases;
+
+    public bool MayRefuse => Contract.Reports is { When: not null };
+
+    /// <summary>Whether each call adds the amount at once, and leaves its release to another call.</summary>
+    public bool Adds => !Releases && !MayRefuse && !ReturnsLease && !Symbol.ReturnType.IsTask();
+
+    public IEnumerable<IParameterSymbol> OtherParameters => Symbol.Parameters.RemoveAt(Amount.Ordinal);
+
+    private bool ReturnsLease =>
+        CopyPlaces.IsDisposable(Symbol.ReturnType) && !SymbolFacts.Same(Symbol.ReturnType, Symbol.ReceiverType);
+
+    public static AmountMethod? Of(Fault fault, ISymbol? member)
+    {
+        if (member is not IMethodSymbol { MethodKind: not MethodKind.Constructor } method)
+            return null;
+
+        var contract = fault.Source.Contracts.For(method.ReducedFrom ?? method);
+        var amounts =
+            from parameter in method.Parameters
+            let own = contract.Parameter(parameter.Ordinal + (method.ReducedFrom is null ? 0 : 1))
+            where NumericTypes.IsNumeric(parameter.Type) && (own.Releases || own.Reports is not null)
+            select new AmountMethod(method, parameter, own);
+        return amounts.ToList() is [var only] ? only : null;
+    }
+
+    /// <summary>Those that the finding's class can call on a value of a type.</summary>
+    public static List<AmountMethod> AllOf(Fault fault, ITypeSymbol type) =>
+        [
+            .. fault
+                .Source.Contracts.MembersInReach(fault.Source.Model, fault.Node.SpanStart, type)
+                .Select(member => Of(fault, member))
+                .OfType<AmountMethod>(),
+        ];
+}

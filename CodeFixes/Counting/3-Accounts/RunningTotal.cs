@@ -1,0 +1,44 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counting;
+
+/// <summary>A private number that sums up what its class has charged, as in <c>_charged += row.Size</c>, so that one call can release it all.</summary>
+internal static class RunningTotal
+{
+    /// <summary>Whether an amount is such a number, and gets only the sizes of elements that enter other fields.</summary>
+    public static bool IsOfOtherFields(Fault fault, ExpressionSyntax amount, ISymbol store)
+    {
+        var total = fault.SymbolOf(amount);
+        if (
+            ((total as IPropertySymbol)?.SetMethod ?? (ISymbol?)(total as IFieldSymbol))?.DeclaredAccessibility
+            != Accessibility.Private
+        )
+            return false;
+
+        var increases = Expressions
+            .UsesOf(fault, total!)
+            .Where(Expressions.IsWritten)
+            .Select(use => use.Parent)
+            .Where(write => !IsDecrease(write))
+            .ToList();
+        return increases.Count > 0 && increases.TrueForAll(IsForOtherField);
+
+        bool IsForOtherField(SyntaxNode? write) =>
+            write is AssignmentExpressionSyntax { OperatorToken.Text: "+=" } addition
+            && fault.Changes.FindAll(change =>
+                change.Inserts
+                && Bodies.Around(change.Node) == Bodies.Around(addition)
+                && ElementSize.From(fault, change, addition.Right) is not null
+            )
+                is [_, ..] measured
+            && !measured.Exists(change => SymbolFacts.Same(change.Store, store));
+    }
+
+    private static bool IsDecrease(SyntaxNode? write) =>
+        write
+            is AssignmentExpressionSyntax
+                and ({ OperatorToken.Text: "-=" } or { Right: LiteralExpressionSyntax { Token.Value: 0 or 0L } });
+}

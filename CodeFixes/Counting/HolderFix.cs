@@ -1,0 +1,86 @@
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.CodeFixes.Editing;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counting;
+
+/// <summary>Counts a holder. Its chain may start in any project, so the fix starts where the holder's own code gets the bytes.</summary>
+internal static class HolderFix
+{
+    public static IEnumerable<FixProposal> Proposals(Fault fault) =>
+        fault switch
+        {
+            { KindOfHolder: HolderKind.Field, Holder: { } holder } => InField(fault, holder),
+            { KindOfHolder: HolderKind.Await } => AcrossAwait(fault),
+            { KindOfHolder: HolderKind.Task } => Refused(
+                fault,
+                "no fix counts a background task. Add the bytes before it starts, and subtract them in its 'finally' block."
+            ),
+            _ => [],
+        };
+
+    private static IEnumerable<FixProposal> InField(Fault fault, ISymbol holder)
+    {
+        var insertions = fault.ChangesOf(holder).Where(change => change.Inserts).ToList();
+        var store = fault is { IsAtHolder: true, Path: [.., var last] } ? fault.NodeAt(last.Location) : fault.Node;
+
+        // A listed collection has no chain, and MT1007 may be shown at a release. The fix counts all insertions, whichever it starts at.
+        var atStore = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true);
+        var insertion = atStore ?? insertions.FirstOrDefault();
+        if (insertion is null)
+            return Refused(fault, WhyNoInsertion(holder, store));
+
+        // A store such as '_lists[key].Add(copy)' grows an element after its insertion, where it would be measured.
+        var sizes = HeldSize.Candidates(fault, insertion).ToList();
+        if (fault is { IsAtHolder: true, Path: [_, ..] } && atStore is null && sizes is [{ MayDrift: true }, ..])
+            return Refused(
+                fault,
+                $"the bytes are added to an element that is already in '{holder.Name}', and the fix measures an element only when it is inserted. Count them by hand, where the element grows."
+            );
+        if (sizes is not [{ Sum: not null } first, ..])
+            return Refused(fault, WhyNoSize(holder, sizes.FirstOrDefault()));
+        return FieldFix
+            .Proposals(fault.In(insertion.Node), [new(insertion, first.Terms[0].Type, sizes)])
+            .Select(proposal =>
+                PlainSizes.CanChange(first.Terms[0].Type) ? proposal with { NeedsReview = true } : proposal
+            );
+    }
+
+    private static string WhyNoInsertion(ISymbol holder, SyntaxNode? store) =>
+        store?.FirstAncestorOrSelf<ExpressionSyntax>(code =>
+            code is InvocationExpressionSyntax or AssignmentExpressionSyntax
+        )
+            is { } code
+            ? $"the fix cannot write an update for '{OneLine.Of(code)}'. It counts only calls on '{holder.Name}' itself that tell which elements enter and leave. Count the bytes by hand."
+            : $"the code that declares '{holder.Name}' has no insertion that the fix can count. Count the bytes by hand.";
+
+    private static string WhyNoSize(ISymbol holder, HeldSize? size) =>
+        size?.Terms.Find(term => term.Bytes is null) is { MayBeSlice: true }
+            ? $"an element of '{holder.Name}' may have slices. {Views.WhySliceHasNoSize}"
+            : $"the class cannot read the length of each buffer in an element of '{holder.Name}'. Give the element a property for its size, and count that by hand.";
+
+    private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
+    {
+        // The last step is the 'await'. The step before it in the same function makes or gets the copy.
+        var acquisition = fault
+            .Path.Take(fault.Path.Length - 1)
+            .Select(step => fault.NodeAt(step.Location))
+            .LastOrDefault(step => step is not null && Bodies.Around(step) == Bodies.Around(fault.Node));
+        return
+            acquisition is not null
+            && LocalCopyFix.AcrossAwait(fault.In(acquisition)).ToList() is var counts
+            && counts.Exists(count => count.Edits.Any())
+            ? counts
+            : Refused(
+                fault,
+                "no single local has the bytes from their creation to the 'await'. Add them by hand, and subtract them in a 'finally' block."
+            );
+    }
+
+    private static IEnumerable<FixProposal> Refused(Fault fault, string cause)
+    {
+        fault.Refuse(cause);
+        return [];
+    }
+}

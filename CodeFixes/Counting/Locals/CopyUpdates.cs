@@ -1,0 +1,67 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.Reporters;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.Counting;
+
+/// <summary>The code in a copy's member that counts it as a number.</summary>
+internal sealed class CopyUpdates
+{
+    private readonly Fault _fault;
+
+    public CopyUpdates(Fault fault)
+    {
+        _fault = fault;
+        All = fault.Updates.FindAll(update =>
+            Bodies.Member(fault.Acquisition).Contains(update.Node) && fault.Calls.Mentions(update.Amount)
+        );
+    }
+
+    public List<AccountUpdate> All { get; }
+
+    public List<AccountUpdate> Reports => All.FindAll(update => update.Adds);
+
+    public List<AccountUpdate> Releases => All.FindAll(update => !update.Adds);
+
+    /// <summary>Whether they are all the accounting of the copy, and are statements of its function with one account and one amount.</summary>
+    public bool CanMove =>
+        _fault.Calls.Reports.Concat(_fault.Calls.Releases).All(call => All.Exists(update => update.Node == call.Node))
+        && All.TrueForAll(update =>
+            update.Statement is not null && Bodies.Around(update.Node) == Bodies.Around(_fault.Acquisition)
+        )
+        && All.TrueForAll(update => new Purity(_fault.Source, _fault.CancellationToken).IsPure(update.Amount))
+        && All.Select(update => (update.Account.Name, AmountOf(update))).Distinct().Count() <= 1;
+
+    /// <summary>An expression for the bytes of a copy that needs no release of its own. Null if there is none.</summary>
+    public static string? SizeOf(Fault fault, string copy, ITypeSymbol type, bool mayBeNull = false) =>
+        PlainSizes.Of(copy, type, mayBeNull)
+        ?? (
+            fault.HasReleaseHalf || mayBeNull
+                ? null
+                : Amounts
+                    .Of(copy, type, MemoryPortion.All, fault.Source.Model, fault.Source.Contracts, fault.Node.SpanStart)
+                    .FirstOrDefault()
+        );
+
+    /// <summary>The amount without the numeric locals that lead to it, so that it can be computed before their declarations.</summary>
+    public string AmountOf(AccountUpdate update) => Inlined(update.Amount, update.Minus);
+
+    public SourceEdit Remove(SourceEdit edit, IEnumerable<AccountUpdate> updates) =>
+        DeadCode.Remove(
+            edit,
+            _fault.Source,
+            Bodies.Member(_fault.Acquisition),
+            updates.Select(update => update.Statement!),
+            [],
+            _fault.CancellationToken
+        );
+
+    private string Inlined(ExpressionSyntax amount, PrefixUnaryExpressionSyntax? minus = null) =>
+        Expressions.Rewrite(amount, part => part == minus ? Inlined(minus.Operand)
+            : NumericTypes.IsNumeric(_fault.TypeOf(part)) && Expressions.PureValueOf(_fault, part) is { } value
+                ? Inlined(value)
+            : null);
+}
