@@ -24,7 +24,7 @@ public sealed class RecountedEngineTests
     [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Refused))]
     [InlineData(228, "the disposal has the same wrong amount", nameof(EngineOutcome.Refused))]
     [InlineData(251, "a stored cost is assigned to the counter", nameof(EngineOutcome.Undecided))]
-    [InlineData(254, "elements move to a field with its own count", nameof(EngineOutcome.Repaired))]
+    [InlineData(254, "views that may be slices move to an uncounted field", nameof(EngineOutcome.Refused))]
     [InlineData(581, "a move replaces another element", nameof(EngineOutcome.Refused))]
     [InlineData(840, "a record moves between two counters", nameof(EngineOutcome.Repaired))]
     [InlineData(893, "a count passes through a stage without updates", nameof(EngineOutcome.Refused))]

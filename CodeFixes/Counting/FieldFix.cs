@@ -62,20 +62,8 @@ internal static class FieldFix
         var fitting = accounts.Except(lasting).ToList();
         List<FixProposal> proposals = fitting is [] ? [] : [.. WithAccounts(fault, stored, fields, fitting, Key)];
 
-        // A subtraction that belongs to no removal may be meant for these bytes, and a new counter would leave it wrong.
-        var mayDeclare =
-            PlainSizes.Has(stored.Type) && !accounts.Exists(account => new Pairing(fault, account).HasLooseSubtraction);
-        if (mayDeclare && NewCounter.ForFields(fault, fields, accounts) is { } counter)
-        {
-            var proposal = new FixProposal(
-                $"Count the bytes in '{stored.Change.Store.Name}' with a new field",
-                fitting is [] ? Key : OwnCounterKey,
-                Edits(fault, stored, fields, counter.Account).Select(counter.Declare)
-            );
-            var replacesBudget = counter.HasGauge && fitting is [] && lasting is not [];
-            proposals.Add(replacesBudget ? proposal : BudgetAccounts.OnlyWithoutBudget(fault, proposal));
-        }
-
+        if (WithNewCounter(fault, stored, fields, accounts, isFirstChoice: fitting is []) is { } counter)
+            proposals.Add(counter);
         if (lasting is [])
             return proposals;
 
@@ -94,6 +82,37 @@ internal static class FieldFix
                 $"the bytes would stay in '{lasting[0].Name.Text}' when a '{fields[0].ContainingType.Name}' is dropped. Empty '{fields[0].Name}' in 'Dispose' first. If the object lives as long as '{lasting[0].Name.Text}', apply the fix in an editor."
             );
         return [.. proposals, .. reviewed];
+    }
+
+    private static FixProposal? WithNewCounter(
+        Fault fault,
+        StoredCopy stored,
+        List<ISymbol> fields,
+        List<Account> accounts,
+        bool isFirstChoice
+    )
+    {
+        // A subtraction that belongs to no removal may be meant for these bytes, and a new counter would leave it wrong.
+        if (!PlainSizes.Has(stored.Type) || accounts.Exists(account => new Pairing(fault, account).HasLooseSubtraction))
+            return null;
+        var traces = accounts.OfType<TraceAccount>().Select(account => account.Name).ToList();
+        var preferred = traces is [] ? null : TracePreference.Among(fault, traces);
+        if (NewCounter.ForFields(fault, fields, preferred?.Text) is not { } counter)
+            return null;
+
+        var proposal = new FixProposal(
+            $"Count the bytes in '{stored.Change.Store.Name}' with a new field",
+            isFirstChoice ? Key : OwnCounterKey,
+            Edits(fault, stored, fields, counter.Account).Select(counter.Declare)
+        );
+        var replacesAccount = isFirstChoice && accounts is not [] && counter.HasGauge;
+        if (!replacesAccount)
+            return BudgetAccounts.OnlyWithoutBudget(fault, proposal);
+        if (traces is [] || preferred is not null || BudgetAccounts.BudgetOfClass(fault) is not null)
+            return proposal;
+
+        fault.Refuse("several traces could get the gauge, and the class prefers none. Choose an account in an editor.");
+        return proposal with { NeedsReview = true };
     }
 
     private static IEnumerable<FixProposal> WithAccounts(

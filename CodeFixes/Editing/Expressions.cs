@@ -46,27 +46,20 @@ internal static class Expressions
             : $"({expression})";
 
     /// <summary>Declares a local for a value. It uses <c>var</c> if the type around it does, and the value has its type by itself.</summary>
-    public static NewStatement Declaration(
-        Fault fault,
-        string name,
-        ExpressionSyntax value,
-        bool isConverted = false,
-        string? text = null
-    )
+    public static NewStatement Declaration(Fault fault, string name, ExpressionSyntax value, bool isConverted = false)
     {
         var info = fault.Source.Model.GetTypeInfo(value, fault.CancellationToken);
         var type = isConverted ? info.ConvertedType : info.Type;
         if (info.Nullability.FlowState == NullableFlowState.NotNull)
             type = type?.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
         var hasOwnType =
-            text is null
-            && value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax)
+            value is not (ImplicitObjectCreationExpressionSyntax or TupleExpressionSyntax)
             && SymbolEqualityComparer.Default.Equals(info.Type, type);
         var usesVar =
             hasOwnType
             && fault.Type.DescendantNodes().OfType<VariableDeclarationSyntax>().Any(other => other.Type.IsVar);
         return Line(
-            $"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value, text ?? $"{value}")};"
+            $"{(usesVar || type is null ? "var" : type.ToMinimalDisplayString(fault.Source.Model, value.SpanStart))} {name} = {OneLine.Of(value)};"
         );
     }
 

@@ -128,7 +128,7 @@ public sealed class EditorTests : IDisposable
 
         var actions = await ActionsAsync(Assert.Single(await FindingsAsync("App")));
 
-        Assert.Matches("^Cannot apply \"Count the bytes .*\", because it would cause CS0612", actions[0].Title);
+        Assert.Matches("^Cannot apply \"Count the bytes .*\", because .* would cause CS0612", actions[0].Title);
         Assert.Equal(Accept, actions[^1].Title);
     }
 

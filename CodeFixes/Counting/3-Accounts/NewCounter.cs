@@ -2,7 +2,6 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -48,15 +47,13 @@ internal sealed class NewCounter
         !_holder.IsStatic && _holder.ContainingType.SelfAndBases().Any(type => type.Name == nameof(MarshalByRefObject));
 
     /// <summary>What protects the changes of a plain collection also protects its counter.</summary>
-    /// <remarks>Of several traces in scope, the gauge gets the one that the class prefers.</remarks>
-    public static NewCounter? ForFields(Fault fault, List<ISymbol> fields, List<Account> inScope)
+    /// <remarks><paramref name="trace"/> names the trace that gets the gauge if several are in scope.</remarks>
+    public static NewCounter? ForFields(Fault fault, List<ISymbol> fields, string? trace)
     {
         var changes = fields.SelectMany(fault.ChangesOf).ToList();
         var locks = changes.Select(change => Accounts.LockAround(change.Node)).Distinct().ToList();
         var isProtected = locks is [not null] || (locks is [null] && !changes.Exists(MayOverlap));
         var subtractsLate = changes.Exists(change => new RemovedElement(fault, change).LateUses.Count > 0);
-        var traces = inScope.OfType<TraceAccount>().Select(account => account.Name).ToList();
-        var trace = traces is [] ? null : TracePreference.Among(fault, traces)?.Text;
         return CanDeclare(fault)
             ? new(fault, fields[0], fields[0].Name, isAtomic: !isProtected || subtractsLate, trace)
             : null;

@@ -60,7 +60,10 @@ internal static class CountingCheck
         return BodiesIn(file).Where(body => !known.Contains(KeyOf(file, body)));
 
         static (string?, string) KeyOf(AnalyzedDocument file, SyntaxNode body) =>
-            (ObservableEffects.MemberOf(file, body), $"{body}");
+            (
+                ObservableEffects.MemberOf(file, body),
+                body == file.Root ? string.Concat(body.ChildNodes().OfType<GlobalStatementSyntax>()) : $"{body}"
+            );
     }
 
     /// <summary>The code that has a control flow graph of its own, apart from lambdas and local functions.</summary>
