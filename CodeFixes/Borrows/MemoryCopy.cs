@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -10,29 +11,47 @@ namespace MemTrace.CodeFixes.Borrows;
 /// <summary>Takes a copy in place of borrowed memory. The proposal has the key of the one that counts that copy in a second step.</summary>
 internal static class MemoryCopy
 {
-    public static IEnumerable<FixProposal> Proposals(Fault fault)
+    public static IEnumerable<FixProposal> Proposals(Fault fault) =>
+        fault.KindOfHolder == HolderKind.Field || StoredCopy.AllOf(fault) is not []
+            ? InField(fault)
+            : AcrossAwait(fault);
+
+    private static IEnumerable<FixProposal> InField(Fault fault)
     {
-        var wait = fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>();
-        if (ViewOf(fault, wait) is not { } borrow)
+        var store = fault.Changes.Find(change => change.Inserts && change.Node.Span.OverlapsWith(fault.Node.Span));
+        if (store is not { Value: { } view } || !Views.CanCopy(fault.TypeOf(view)))
             return [];
-        var (title, key) = StoredCopy.AllOf(fault) switch
-        {
-            [{ Change: var change }] when IsFromEntryCache(fault) && !StoreUses.ComparesElements(fault, change) => (
-                $"Keep a counted copy in '{change.Store.Name}'",
-                FieldFix.Key
-            ),
-            [] when wait is not null => ("Hold a counted copy across the 'await'", LocalCopyFix.Key),
-            _ => default((string?, string)),
-        };
-        var copy = Expressions.AsOperand($"{borrow}") + ".ToArray()";
+        return IsFromEntryCache(fault) && !StoreUses.ComparesElements(fault, store)
+            ?
+            [
+                Proposal(
+                    $"Keep a counted copy in '{store.Store.Name}'",
+                    FieldFix.Key,
+                    new SourceEdit(fault.Source).Replace(view, CopyOf(view))
+                ),
+            ]
+            : [];
+    }
+
+    private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
+    {
+        if (
+            fault.Node.FirstAncestorOrSelf<AwaitExpressionSyntax>() is not { } wait
+            || ViewOf(fault, wait) is not { } borrow
+        )
+            return [];
 
         // A Debug build keeps each local alive across an 'await', so the copy replaces the borrow in its local where it can.
-        var edit =
-            key == LocalCopyFix.Key && LastReadOfLocal(fault, borrow) is { } read
-                ? new SourceEdit(fault.Source).InsertBefore(read, NewStatement.Line($"{borrow} = {copy};"))
-                : new SourceEdit(fault.Source).Replace(borrow, copy);
-        return title is null ? [] : [new(title, key, [edit]) { MayTakeSeveral = true, CopiesBorrow = true }];
+        var edit = LastReadOfLocal(fault, borrow) is { } read
+            ? new SourceEdit(fault.Source).InsertBefore(read, NewStatement.Line($"{borrow} = {CopyOf(borrow)};"))
+            : new SourceEdit(fault.Source).Replace(borrow, CopyOf(borrow));
+        return [Proposal("Hold a counted copy across the 'await'", LocalCopyFix.Key, edit)];
     }
+
+    private static FixProposal Proposal(string title, string key, SourceEdit edit) =>
+        new(title, key, [edit]) { MayTakeSeveral = true, CopiesBorrow = true };
+
+    private static string CopyOf(ExpressionSyntax view) => Expressions.AsOperand($"{view}") + ".ToArray()";
 
     /// <summary>Such a borrow is invalid after its release, so a field cannot rely on what it shows later. Any other may be written while it is kept.</summary>
     private static bool IsFromEntryCache(Fault fault) =>
@@ -58,14 +77,13 @@ internal static class MemoryCopy
     }
 
     /// <summary>The borrow itself, or else the only view that the awaited call gets, as in <c>WriteAsync(entry.Data)</c>.</summary>
-    private static ExpressionSyntax? ViewOf(Fault fault, AwaitExpressionSyntax? wait)
+    private static ExpressionSyntax? ViewOf(Fault fault, AwaitExpressionSyntax wait)
     {
         if (fault.Value is { } borrow && Views.CanCopy(fault.TypeOf(borrow)))
             return borrow;
-        var views = wait
-            ?.DescendantNodes(node => node is not ArgumentSyntax)
+        var views = wait.DescendantNodes(node => node is not ArgumentSyntax)
             .OfType<ArgumentSyntax>()
             .Where(argument => Views.CanCopy(fault.TypeOf(argument.Expression)));
-        return views?.ToList() is [var only] ? only.Expression : null;
+        return views.ToList() is [var only] ? only.Expression : null;
     }
 }

@@ -92,20 +92,19 @@ internal sealed class ObservableEffects(
         var isUpdate =
             file.Contracts.For(method) is { Reports: true } or { Releases: true }
             && method.ReturnType.SpecialType != SpecialType.System_Boolean;
-        var onlyReads =
-            method.KnownOperation()?.Effect == CollectionEffect.Read
-            || (method.ContainingType.Name, method.Name)
-                is
-                    (nameof(Interlocked), nameof(Interlocked.Read))
-                    or
-                    (nameof(MemoryStream), nameof(MemoryStream.GetBuffer))
-            || (code is not null && code.SyntaxTree == Model.SyntaxTree && _purity.IsPureCall(code));
-        if (isUpdate || onlyReads || TraceMembers.IsTrace(method.ContainingType))
+        var isPure = code is not null && code.SyntaxTree == Model.SyntaxTree && _purity.IsPureCall(code);
+        if (isUpdate || isPure || IsReadForCounting(method) || TraceMembers.IsTrace(method.ContainingType))
             return false;
-        return method is not { IsVirtual: false, IsOverride: false, IsAbstract: false }
-            || BodyOf(method) is null
-            || HasObservableBody(method);
+
+        var mayRunOtherCode = method.IsVirtual || method.IsOverride || BodyOf(method) is null;
+        return mayRunOtherCode || HasObservableBody(method);
     }
+
+    /// <summary>An update may look at a collection, a counter or the buffer of a stream.</summary>
+    private static bool IsReadForCounting(IMethodSymbol method) =>
+        method.KnownOperation()?.Effect == CollectionEffect.Read
+        || method is { Name: nameof(Interlocked.Read), ContainingType.Name: nameof(Interlocked) }
+        || method is { Name: nameof(MemoryStream.GetBuffer), ContainingType.Name: nameof(MemoryStream) };
 
     /// <summary>The compiler also disposes an enumerator, but a loop that only subtracts has one too.</summary>
     private static bool IsDisposalByUsing(IOperation step) =>
@@ -137,12 +136,11 @@ internal sealed class ObservableEffects(
 
     /// <summary>Null if this file does not have it.</summary>
     private SyntaxNode? BodyOf(IMethodSymbol method) =>
-        method.OriginalDefinition.DeclaringSyntaxReferences is [var reference]
-        && reference.SyntaxTree == Model.SyntaxTree
-            ? reference.GetSyntax(cancellationToken) is var code && code is ArrowExpressionClauseSyntax
-                ? code
-                : Bodies.Of(code)
-            : null;
+        method
+            .OriginalDefinition.DeclaringSyntaxReferences.Where(reference => reference.SyntaxTree == Model.SyntaxTree)
+            .Select(reference => reference.GetSyntax(cancellationToken))
+            .Select(code => code as ArrowExpressionClauseSyntax ?? Bodies.Of(code))
+            .FirstOrDefault();
 
     /// <summary>Null for an assignment that only the compiler has written.</summary>
     private static SyntaxNode? TargetOf(SyntaxNode assignment) =>
