@@ -319,18 +319,30 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             .Select(known => (known.Collection, Entry: known.Entry!))
             .Concat(Nodes.ReplacedBy(path, store))
             .GroupBy(known => known.Entry, (_, same) => same.First());
-        foreach (var (collection, entry) in entries)
+        var resized = entries
+            .Select(known => (known.Collection, known.Entry, Shrinkage: ShrinkageBy(store, path, known)))
+            .Where(change => !change.Shrinkage.TrueForAll(Value.Zero.Equals))
+            .ToList();
+        foreach (var (collection, entry, shrinkage) in resized)
         {
-            var after = SizesOf(path, collection, entry);
-            state.Set(store.Holder, store.Field!, store.Old);
-            var shrinkage = SizesOf(path, collection, entry).Zip(after, (before, now) => before.Minus(now)).ToList();
-            state.Set(store.Holder, store.Field!, store.New);
-            if (shrinkage.Find(amount => !amount.Equals(Value.Zero)) is not { } known)
-                continue;
-            // A mirror of the collection has the same object, whether or not the path has looked it up there.
-            var all = shrinkage.Select((amount, i) => measures[i].SizeIn(collection) is null ? known : amount);
+            // A mirror of the collection has the same object. If the path has not looked it up there, the first change stands for it.
+            var inMirror =
+                entry == resized[0].Entry ? shrinkage.Find(amount => !amount.Equals(Value.Zero)) : Value.Zero;
+            var all = shrinkage.Select(
+                (amount, i) => resized.TrueForAll(one => measures[i].SizeIn(one.Collection) is null) ? inMirror : amount
+            );
             Apply(path, new(collection, entry, ChangeKind.Modified, path.Site), [.. all]);
         }
+    }
+
+    /// <summary>By how much a store has made an element smaller, for each measure.</summary>
+    private List<Value> ShrinkageBy(Store store, PathRun path, (Field Collection, Symbol Entry) element)
+    {
+        var after = SizesOf(path, element.Collection, element.Entry);
+        path.State.Set(store.Holder, store.Field!, store.Old);
+        var before = SizesOf(path, element.Collection, element.Entry);
+        path.State.Set(store.Holder, store.Field!, store.New);
+        return [.. before.Zip(after, (old, now) => old.Minus(now))];
     }
 
     /// <summary>Whether code that gets a value could remove elements with it, or change the size of one.</summary>
