@@ -42,7 +42,13 @@ internal sealed class OwnerCheck : Check
             Owners.Keep(state, keeper, content);
 
         var isPlainNewObject = store.Holder.Source == SymbolSource.Created && !store.Holder.Has(TypeTraits.Disposable);
-        var field = isPlainNewObject ? FieldOfNewCollection(state, store) : store.DeclaredField;
+        var storedIn = isPlainNewObject ? FieldOfStoredObject(state, store) : null;
+
+        // A new object that is in a collection already answers for its own fields, as one that existed before does.
+        if (storedIn is not null && store is { Field.Owned: not null, New: { } filling })
+            Owners.Keep(state, store.Field, filling);
+
+        var field = isPlainNewObject ? FieldOfNewCollection(state, store) ?? storedIn : store.DeclaredField;
         if (store.New is not null && field?.Owned is null && (!isPlainNewObject || field is not null))
             LeaveNewOwners(path, store.New, store, field);
 
@@ -140,6 +146,17 @@ internal sealed class OwnerCheck : Check
     private static Field? FieldOfNewCollection(State state, Store store) =>
         store.Field is null && state.Heap.Keys.FirstOrDefault(symbol => symbol.Role == InputRole.This) is { } self
             ? state[self].Fields.FirstOrDefault(entry => entry.Value == store.Holder).Field
+            : null;
+
+    /// <summary>The field of an existing collection, if the path has put a new object there and fills that object only now.</summary>
+    private static Field? FieldOfStoredObject(State state, Store store) =>
+        store is { Field: not null, New: { } content }
+        && state.CopiesIn(content).Count + state.CarriedBy(content).Count > 0
+            ? state
+                .Heap.Where(entry => entry.Key.Source != SymbolSource.Created && entry.Value.Items is not null)
+                .Select(entry => entry.Key)
+                .FirstOrDefault(collection => state.Contents(collection).Contains(store.Holder))
+                ?.DeclaredField
             : null;
 
     private static Field? OwnedFieldInCopy(Store store) =>

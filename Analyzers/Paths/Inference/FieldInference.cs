@@ -253,6 +253,9 @@ internal sealed class FieldInference(
         facts.IsIndex |= !isMoved && targets.Exists(IsWritten);
         facts.IsReleased |= content.Has(Effect.Releases | Effect.Disposes);
         facts.IsPassedOn |= (content.Whole & (Effect.Keeps | Effect.Escapes | Effect.Invokes)) != 0;
+
+        // A member that takes an element out and has it release a part may well have released all that it holds.
+        facts.IsPassedOn |= isMoved && (content.Parts & Effect.Settles) != 0 && !isBeingBuilt;
         facts.Reported |= settles || content.Length == Effect.None ? content.Reported : Portion.None;
         if (settles && !IsInOwnType(user.Method, field))
             found.SettledByOthers.Add(field);
