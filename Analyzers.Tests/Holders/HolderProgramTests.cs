@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 
@@ -37,8 +38,10 @@ public sealed class HolderProgramTests
             expected,
             open.Select(holder => (holder.Location.GetLineSpan().StartLinePosition.Line, holder.State))
         );
+        var findings = await program.AnalyzeAsync();
+        ReleasedFindings.AssertNoneIsNew(program, findings);
         if (expected.Exists(holder => holder.State == HolderState.Uncounted))
-            Assert.Contains(await program.AnalyzeAsync(), finding =>
+            Assert.Contains(findings, finding =>
                 finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning
             );
     }

@@ -34,20 +34,25 @@ internal static class HolderRun
             .Compilation.WithAssemblyName(name)
             .AddReferences(references.Select(below => below.ToMetadataReference()));
 
-    public static FlowGraph GraphOf(params Compilation[] projects) =>
+    public static FlowGraph GraphOf(params Compilation[] projects) => GraphOf(new AnalyzerOptions([]), projects);
+
+    public static FlowGraph GraphOf(AnalyzerOptions options, params Compilation[] projects) =>
         new(
-            LinkedProjects.OfSolution([.. projects.Select(project => (project, new AnalyzerOptions([])))], Token),
+            LinkedProjects.OfSolution([.. projects.Select(project => (project, options))], Token),
             (owner, file) => owner.GetSemanticModel(file),
             Token
         );
 
     /// <summary>Fails the test if the code does not compile.</summary>
-    public static ImmutableArray<Holder> In(params Compilation[] projects)
+    public static ImmutableArray<Holder> In(params Compilation[] projects) => At(new AnalyzerOptions([]), projects);
+
+    /// <summary>The same at an analysis level.</summary>
+    public static ImmutableArray<Holder> At(AnalyzerOptions options, params Compilation[] projects)
     {
         Assert.DoesNotContain(projects.SelectMany(project => project.GetDiagnostics(Token)), problem =>
             problem.Severity == DiagnosticSeverity.Error
         );
-        return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
+        return HolderAnalysis.Run(GraphOf(options, projects), listsMinor: true);
     }
 
     /// <summary>The worst state of a holder in some classes beside <see cref="Cache"/>. Minor if there is no holder.</summary>

@@ -23,6 +23,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/MemTrace.Analyzers.targets",
             "buildTransitive/ProjectList.targets",
             "buildTransitive/UncheckedProjects.targets",
+            "buildTransitive/levels/0.8.globalconfig",
+            "buildTransitive/levels/0.9.globalconfig",
             "buildTransitive/pools/Pools.globalconfig",
             "buildTransitive/pools/PoolsEnforced.globalconfig",
             "buildTransitive/presets/All.globalconfig",

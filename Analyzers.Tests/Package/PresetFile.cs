@@ -25,6 +25,9 @@ internal static class PresetFile
             // Its severity in these modes depends on MemTracePools, and is set in the folder 'pools'.
             if (rule.Id == "MT2007" && mode is "Enforce" or "Strict")
                 continue;
+            // Its severity in these modes depends on MemTraceAnalysisLevel, and is set in the folder 'levels'.
+            if (rule.Id == "MT1006" && mode is "Enforce" or "Strict")
+                continue;
             // Its severity depends on where the mode is set.
             if (rule.Id == "MT4004" && mode != "None")
                 continue;

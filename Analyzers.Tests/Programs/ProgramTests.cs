@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Programs;
@@ -19,8 +20,10 @@ public sealed class ProgramTests
         StoredProgram program = StoredProgram.Named(name);
 
         var probe = new CompilationProbe();
-        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(program.Ignores);
+        var all = await program.AnalyzeAsync(probe);
+        var findings = all.RemoveAll(program.Ignores);
 
+        ReleasedFindings.AssertNoneIsNew(program, all);
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
         Assert.All(findings, finding => MessageWords.AssertKnownToTheReader(finding, program));
         if (program.IsFaulty)

@@ -43,6 +43,13 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
     /// <summary>The source after enough empty lines that findings have the line numbers of the file.</summary>
     public string PaddedSource => new string('\n', FirstLine) + Source;
 
+    /// <summary>The same program in a project with another analysis level.</summary>
+    public StoredProgram AtLevel(string level) =>
+        this with
+        {
+            Source = $"{Source}\n// option: {Support.AtLevel.Key} = {level}",
+        };
+
     public static StoredProgram Named(string name) => ByName[name];
 
     /// <summary>

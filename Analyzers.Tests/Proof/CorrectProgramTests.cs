@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 using Microsoft.CodeAnalysis;
@@ -9,7 +10,7 @@ public sealed class CorrectProgramTests
 {
     private static readonly string Folder = Path.Combine(Repository.Folder, "Analyzers.Tests", "Proof", "Programs");
 
-    private static readonly Dictionary<string, StoredProgram> Programs = Directory
+    internal static readonly Dictionary<string, StoredProgram> Programs = Directory
         .GetFiles(Folder)
         .SelectMany(path => StoredProgram.Read(path, Folder))
         .ToDictionary(program => program.Name);
@@ -18,8 +19,11 @@ public sealed class CorrectProgramTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Program_GetsNoWarning(string name) =>
-        Assert.DoesNotContain(await Programs[name].AnalyzeAsync(), finding =>
-            finding.DefaultSeverity >= DiagnosticSeverity.Warning
-        );
+    public async Task Program_GetsNoWarning(string name)
+    {
+        var findings = await Programs[name].AnalyzeAsync();
+
+        Assert.DoesNotContain(findings, finding => finding.DefaultSeverity >= DiagnosticSeverity.Warning);
+        ReleasedFindings.AssertNoneIsNew(Programs[name], findings);
+    }
 }

@@ -61,7 +61,11 @@ public sealed class MT4004Tests
         string folder = "/App"
     )
     {
-        Dictionary<string, string> properties = new() { ["build_property._MemTraceSeverityOfMissingCache"] = severity };
+        Dictionary<string, string> properties = new()
+        {
+            ["build_property._MemTraceGateSeverity"] = severity,
+            ["build_property.MemTraceRequiresCache"] = "true",
+        };
         var options = AddedSettings.AddFile(
             new([], new TestOptions(properties)),
             $"{folder}/MemTrace.Annotations.txt",

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Coverage;
@@ -30,7 +31,12 @@ public sealed class ExplanationTests
     {
         var (program, probe) = (StoredProgram.Named(name), new CompilationProbe());
         var setupRules = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
-        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(finding => setupRules.Contains(finding.Id));
+
+        // A late count that names its lender is a holder, and those have their own section.
+        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(finding =>
+            setupRules.Contains(finding.Id)
+            || (finding.Id == "MT1006" && finding.Properties.ContainsKey(FindingProperties.Lender))
+        );
 
         // The clone gets an analysis of its own, so that the journal sees it.
         var project = new LoadedProject(name, program.Path, probe.Compilation.Clone(), probe.Options);

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Tests.Docs;
+using MemTrace.Analyzers.Tests.Programs;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
@@ -22,6 +23,28 @@ public sealed class InstalledGateTests(InstalledTool tool)
         var report = await tool.MemTraceAsync(0, "check", "Unchecked/App", "--no-restore");
         Assert.Contains("lack the package MemTrace.Analyzers: Core.", report);
         Assert.Contains("-p:RunAnalyzers=true: App.", report);
+    }
+
+    [Fact]
+    public async Task QueueWhoseConsumerReports_FailsTheGateOnlyAtTheNewLevel_AndIsFixed()
+    {
+        const string Latest = "-p:MemTraceAnalysisLevel=latest";
+        tool.WriteProject("Late");
+        tool.Write(
+            "Late/Applier.cs",
+            "using MemTrace;\n" + StoredProgram.Named("Reporting/LateCounts/ConsumerReportsTheQueuedCopy.Faulty").Source
+        );
+        await tool.MemTraceAsync(0, "init", "Late", "--install");
+        Assert.Contains("error MT1006", await EnforceAsync(1, "Late", "--no-restore"));
+
+        await EnforceAsync(0, "Late", "--no-restore", "-p:MemTraceAnalysisLevel=0.8");
+        Assert.Contains(
+            "Checked at analysis level 0.8. Level 0.9 has more checks: try it with -p MemTraceAnalysisLevel=0.9.",
+            await tool.MemTraceAsync(0, "check", "Late", "--no-restore", "-p", "MemTraceAnalysisLevel=0.8")
+        );
+
+        await tool.MemTraceAsync(0, "fix", "Late", "--no-restore");
+        await EnforceAsync(0, "Late", "--no-restore", Latest);
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Holders;
+using MemTrace.Analyzers.Tests.Levels;
+using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Checking;
@@ -353,6 +355,44 @@ public sealed class SolutionHolderTests : IDisposable
         Baseline.Write(await CheckAsync(edited));
 
         Assert.Equal(kept, BaselineFile.Read(BaselineOf("App")).Count);
+    }
+
+    [Fact]
+    public async Task EntryForALimit_NamesTheLender_AndAcceptsItsLaterCutsOnly()
+    {
+        const string OtherCut =
+            "public unsafe class Skipper(LENDER pages) { byte* _at; public void Skip() { fixed (byte* start = pages.Get(2)) _at = start; } }";
+        const string OtherLender = "public interface ITiles { [LendsMemory] byte[] Get(int id); }";
+        Baseline.Write(await CheckAsync(AtLatestLevel(AnalysisLevelTests.AtLimit)));
+
+        var moved = await CheckAsync(AtLatestLevel(OtherCut.Replace("LENDER", "IPages") + AnalysisLevelTests.AtLimit));
+        var added = await CheckAsync(
+            AtLatestLevel(AnalysisLevelTests.AtLimit + OtherLender + OtherCut.Replace("LENDER", "ITiles"))
+        );
+        var ended = await CheckAsync(AtLatestLevel(AnalysisLevelTests.AtLimit.Replace("_position = start;", "{ }")));
+
+        var entry = Assert.Single(BaselineFile.Read(BaselineOf("App")));
+        Assert.Equal(("MT5002/lender", "M:IPages.Get(System.Int32)~System.Byte[]"), (entry.Rule, entry.Member));
+        Assert.Empty(moved.Shown(listsUndecided: true));
+        Assert.Empty(CheckedBaseline.AllOf(moved).Single().Notes());
+        Assert.Contains(added.Findings, finding => finding is { Rule.Id: "MT5002", LimitOf: "ITiles.Get" });
+        Assert.EndsWith("accepts nothing in this check.", Assert.Single(CheckedBaseline.AllOf(ended).Single().Notes()));
+
+        LoadedProject AtLatestLevel(string source) => Load("App", source) with { Options = AtLevel.Latest };
+    }
+
+    [Theory]
+    [InlineData("0.8")]
+    [InlineData("0.9")]
+    public void QueueWhoseConsumerReports_IsNotCalledCounted_AtAnyLevel(string level)
+    {
+        var source = StoredProgram.Named("Reporting/LateCounts/ConsumerReportsTheQueuedCopy.Faulty").Source;
+        using var output = new StringWriter();
+
+        HolderSection.Of([Load("App", source) with { Options = AtLevel.Named(level) }]).WriteNamed("_pending", output);
+
+        Assert.Contains("'Applier._pending': uncounted", output.ToString());
+        Assert.Contains("they wait before their count begins", output.ToString());
     }
 
     [Fact]

@@ -35,9 +35,9 @@ internal static class Descriptors
         "The number that is counted or released does not come from a current [MemoryBytes] value of the copy. The trace drifts away from the real memory use.");
 
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
-        "MT1006", RuleCategory.Reporting, "Copy is held across an await or yield before it is reported",
-        "{0} held across an await or yield before it is counted{1}. {2}.",
-        "The copy is missing from the trace while the method is suspended. An iterator that is never resumed never counts it.",
+        "MT1006", RuleCategory.Reporting, "Copy waits before it is reported",
+        "{0} before it is counted{1}. {2}.",
+        "The bytes are missing from the trace while they wait in a queue or in a suspended method, which is when they pile up. This rule is a warning from analysis level 0.9.",
         DiagnosticSeverity.Info);
 
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
@@ -153,14 +153,14 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT4003InvalidOption = Create(
         "MT4003", RuleCategory.Configuration, "Option has an invalid value",
-        "The option '{0}' has the invalid value '{1}'. Set it to {2} in .editorconfig or .globalconfig.",
+        "The option '{0}' has the invalid value '{1}'. Set it to {2}.",
         "MemTrace uses the default in place of an invalid value, so it may check less than you intended.",
         customTags: WellKnownDiagnosticTags.CompilationEnd);
 
     public static readonly DiagnosticDescriptor MT4004UncheckedProject = Create(
         "MT4004", RuleCategory.Configuration, "Project is not checked",
-        "Project '{0}' sets MemTraceRequiresCache, but none of its LendsMemory or TracksMemory annotations names a member. Correct MemTrace.Annotations.txt beside the project, or run 'memtrace init'. If the cache is gone, remove the property.",
-        "Without an annotated cache, the build would pass whatever the code does with cached bytes.",
+        "Project '{0}' {1}.",
+        "Without an annotated cache, or after a crash of the analysis, the build would pass whatever the code does with cached bytes.",
         DiagnosticSeverity.Error, WellKnownDiagnosticTags.CompilationEnd);
 
     public static readonly DiagnosticDescriptor MT5001CouldNotBeChecked = Create(
@@ -168,6 +168,11 @@ internal static class Descriptors
         "{0} could not be checked{1}. {2}.",
         "The analysis lost track of the copy, ran out of budget, or failed. The code may be correct, but a missing count or release would not be found.",
         DiagnosticSeverity.Info);
+
+    public static readonly DiagnosticDescriptor MT5002AnalysisStopped = Create(
+        "MT5002", RuleCategory.Undecided, "The analysis has stopped",
+        "The analysis of bytes from '{0}' has stopped at {1}: {2}. Holders behind that place are not checked. Add [LendsMemory] to a member that returns these bytes there, or set MemTraceBufferCollections. Then suppress MT5002 here.",
+        "The analysis of holders has reached one of its limits. An uncounted queue behind that place would pass the build. Below analysis level 0.9, this is MT5001.");
 
     public static DiagnosticDescriptor AsWarning(DiagnosticDescriptor rule) =>
         Create(rule.Id, rule.Category, $"{rule.Title}", $"{rule.MessageFormat}", $"{rule.Description}");

@@ -36,12 +36,12 @@ internal static class FindingBuilder
             portion,
             (verdict.Reason is { } reason ? ": " + reason : PathWords.Cause(verdict)) + CallerWords(verdict, method),
             [.. FindingPath.Of(verdict, location)],
-            PropertiesOf(verdict, portion, variable, keeper)
+            PropertiesOf(verdict, portion, variable, keeper, location)
         )
         {
             Keeper = keeper,
             Remedy = verdict.Doubt?.Cause.Remedy ?? default,
-            Kept = PlaceOf(example?.Copy.Kept),
+            Kept = verdict.IsQueued ? QueueOf(example!.Copy) : PlaceOf(example?.Copy.Kept),
             IsStoredInKeeper = verdict.Keeper is IFieldSymbol or IPropertySymbol,
             SubjectKind = KindOf(verdict),
             CopiedFrom = example?.Copy.CopiedFrom,
@@ -181,6 +181,11 @@ internal static class FindingBuilder
             _ => false,
         };
 
+    private static KeptPlace? QueueOf(Obligation copy) =>
+        copy.Queued is (SourceSite store, var queue)
+            ? new(HolderKind.Field, store.Location, AsDeclared(queue.Member))
+            : null;
+
     private static KeptPlace? PlaceOf(Retention? kept) =>
         (kept?.By, kept?.Site) switch
         {
@@ -205,7 +210,8 @@ internal static class FindingBuilder
         Verdict verdict,
         MemoryPortion portion,
         string? variable,
-        ISymbol? keeper
+        ISymbol? keeper,
+        Location shownAt
     )
     {
         var properties = ImmutableDictionary.CreateBuilder<string, string?>();
@@ -218,6 +224,9 @@ internal static class FindingBuilder
             properties[FindingProperties.AlsoReportedTwice] = "true";
         if (verdict.Uncounted is { } change)
             properties[FindingProperties.Uncounted] = change.ToString();
+        if (verdict.ReportingOwner?.Site is SourceSite owner)
+            properties[FindingProperties.ReportingOwner] =
+                owner.Tree == shownAt.SourceTree ? $"{owner.Span.Start}" : "";
         if (variable is not null)
             properties[FindingProperties.Local] = variable;
         if (keeper is not null)

@@ -17,7 +17,9 @@ internal static class FindingMessage
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Reason(finding), Missing(finding), $"Count the whole copy{WithReport(finding, " instead")}"],
         FindingKind.ReportedTwice => [CopyWithVerb(finding), Reason(finding), finding.Calls?.Report is { } once ? $"Count it only once, with a single call of '{once}'" : "Count it only once"],
-        FindingKind.HeldAcrossSuspension => [CopyWithVerb(finding), Reason(finding), $"Count the copy first{WithReport(finding, before: ",")}"],
+        FindingKind.HeldAcrossSuspension when finding.Kept?.Field is { } queue =>
+            [$"{CopyWithVerb(finding)} kept in {Quoted(MemberWords.Of(queue))}", Reason(finding), $"Count the copy before it is stored{WithReport(finding, before: ",")}, so that its owner only has to release it"],
+        FindingKind.HeldAcrossSuspension => [CopyWithVerb(finding) + " held across an await or yield", Reason(finding), $"Count the copy first{WithReport(finding, before: ",")}"],
         FindingKind.ReportedAsNumber => [CopyWithVerb(finding), Reason(finding), $"Count the copy itself{WithReport(finding)}"],
         FindingKind.WrongAmount when finding.SubjectKind == SubjectKind.Resized =>
             ["The counted amount", "size of " + Copy(finding), ": its size changes here, after it was counted", "Count the difference, or count the copy after the change"],

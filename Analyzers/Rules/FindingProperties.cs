@@ -27,6 +27,9 @@ internal static class FindingProperties
     /// <summary>The documentation ID of the field or property that should own the copy, or of the member that has <see cref="KeeperParameter"/>.</summary>
     public const string Keeper = "keeper";
 
+    /// <summary>The position of the name of the field that answers for the copy's report. Empty if that is in another file.</summary>
+    public const string ReportingOwner = "reportingOwner";
+
     /// <summary>The name of the parameter that should own the copy.</summary>
     public const string KeeperParameter = "keeperParameter";
 

@@ -86,6 +86,7 @@ internal static class PathWords
             ViolationKind.UsedAfterRelease => "it is used here",
             ViolationKind.NotDisposed => "it is still held after the disposal",
             ViolationKind.WrongTrace => "it is released from another trace here",
+            ViolationKind.Queued => "it is stored here, and waits for its count",
             ViolationKind.Resized => "its size changes here",
             _ => null,
         };

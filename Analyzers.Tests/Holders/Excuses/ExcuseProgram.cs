@@ -1,5 +1,8 @@
+using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 
@@ -7,11 +10,12 @@ namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 /// <remarks>
 /// A section starts with <c>== Excuse</c> or <c>== Excuse: topic</c>, and has the members of a class. Each line with a sign gives one
 /// program, together with the lines that have none. <c>LENDS</c> and <c>ACCEPTED</c> stand for attributes, and <c>Copy()</c> for a new copy of a cached page.
+/// <c>FORTY«code»</c> repeats some code, and the line <c>// latest level</c> selects that level.
 /// </remarks>
 /// <param name="Excuse">The name of the excuse.</param>
 /// <param name="Sign"><c>+</c> is correct, <c>-</c> gets a warning, and <c>?</c> is faulty and gets at least MT5001.</param>
 /// <param name="Members">The code.</param>
-internal sealed record ExcuseProgram(string Excuse, char Sign, string Members)
+internal sealed partial record ExcuseProgram(string Excuse, char Sign, string Members)
 {
     private static readonly MetadataReference Library = Emit(
         """
@@ -46,15 +50,20 @@ internal sealed record ExcuseProgram(string Excuse, char Sign, string Members)
 
     public bool IsCorrect => Sign == '+';
 
+    public AnalyzerOptions Options =>
+        Members.Contains("// latest level", StringComparison.Ordinal) ? AtLevel.Latest : new([]);
+
     public Compilation Compile(bool isGrowingOnly)
     {
+        var members = Repetition()
+            .Replace(Members, found => string.Concat(Enumerable.Repeat(found.Groups[1].Value, 40)));
         var source = $$"""
             public sealed record Page(string Key, byte[] Data);
             public interface ICache { LENDS Page Get(int id); }
             public interface IExactCache { [LendsMemory] Page Get(int id); [LendsMemory] byte[] Bytes(int id); }
             public class Service(ICache cache, IExactCache exact, MemoryTrace trace, Stream peer)
             {
-            {{Members.Replace("Copy()", "cache.Get(1).Data.ToArray()")}}
+            {{members.Replace("Copy()", "cache.Get(1).Data.ToArray()")}}
             }
             """.Replace("LENDS", isGrowingOnly ? "[LendsMemory(GrowingOnly = true)]" : "[LendsMemory]").Replace(
             "ACCEPTED",
@@ -62,6 +71,9 @@ internal sealed record ExcuseProgram(string Excuse, char Sign, string Members)
         );
         return HolderRun.Project("App", source).AddReferences(Library);
     }
+
+    [GeneratedRegex("FORTY«(.*?)»")]
+    private static partial Regex Repetition();
 
     private static bool HasSign(string line) => line is ['+' or '-' or '?', ..];
 

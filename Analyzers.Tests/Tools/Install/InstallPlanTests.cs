@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Install;
@@ -39,6 +40,24 @@ public sealed class InstallPlanTests : IDisposable
         Assert.Equal("<Project />", Read("Shop/App/App.csproj"));
         Assert.DoesNotContain("packageSourceMapping", Read("Shop/nuget.config"));
         Assert.Empty(Plan().Changes);
+    }
+
+    [Theory]
+    [InlineData("0.8")]
+    [InlineData(null)]
+    public async Task FirstInstallation_WritesItsLevel_AndALaterOneKeepsWhatIsThere(string? kept)
+    {
+        const string File = $"Shop/{BuildFiles.PackagesFile}";
+        await InstallAsync();
+        var line = Assert.Single(Read(File).Split('\n'), line => line.Contains("<MemTraceAnalysisLevel "));
+        Assert.Contains($">{AnalysisLevel.Latest.Name}<", line);
+
+        // A file from before the levels has no such line.
+        var older = Read(File).Replace(line, kept is null ? "" : line.Replace(AnalysisLevel.Latest.Name, kept));
+        _folder.Write(File, older.Replace($">{ToolPackages.Version}<", ">0.8.0<"));
+        await InstallAsync();
+
+        Assert.Equal(older, Read(File));
     }
 
     [Fact]

@@ -11,15 +11,18 @@ internal static class AnalysisOptions
     /// <summary><c>explicit</c> (default): only what surely throws is an exceptional path; <c>all</c>: any call may throw.</summary>
     public const string Exceptions = "memtrace.exceptions";
 
-    private static readonly FlowOptions AllExceptions = new(AllExceptions: true);
-
     /// <summary>The options of a file.</summary>
     public static FlowOptions For(AnalyzerConfigOptionsProvider provider, SyntaxTree tree) =>
-        provider.GetOptions(tree).TryGetValue(Exceptions, out var value) && value.Trim().Equals("all", StringComparison.OrdinalIgnoreCase)
-            ? AllExceptions
-            : FlowOptions.Default;
+        new(
+            provider.GetOptions(tree).TryGetValue(Exceptions, out var value)
+                && value.Trim().Equals("all", StringComparison.OrdinalIgnoreCase),
+            BuildProperties.LevelOf(provider).WarnsOfLateCounts
+        );
 
     /// <summary>The value of <see cref="Exceptions"/> if it is invalid. EditorConfig allows <c>unset</c> for every option.</summary>
     public static string? InvalidExceptionsValue(AnalyzerConfigOptions options) =>
-        options.TryGetValue(Exceptions, out var value) && value.Trim().ToLowerInvariant() is not ("explicit" or "all" or "unset") ? value.Trim() : null;
+        options.TryGetValue(Exceptions, out var value)
+        && value.Trim().ToLowerInvariant() is not ("explicit" or "all" or "unset")
+            ? value.Trim()
+            : null;
 }

@@ -6,6 +6,7 @@ namespace MemTrace.Analyzers.Common;
 /// <summary>The MSBuild properties that the analyzers and fixes read. An unset property arrives as an empty string.</summary>
 internal static class BuildProperties
 {
+    public const string Level = "build_property.MemTraceAnalysisLevel";
     public const string Pools = "build_property.MemTracePools";
     public const string FollowReferences = "build_property.MemTraceFollowReferences";
     public const string LibraryCaches = "build_property.MemTraceLibraryCaches";
@@ -14,7 +15,17 @@ internal static class BuildProperties
     private const string Fixes = "build_property.MemTraceFixes";
     private const string PublishAot = "build_property.PublishAot";
     private const string AotCompatible = "build_property.IsAotCompatible";
-    private const string MissingCache = "build_property._MemTraceSeverityOfMissingCache";
+    private const string RequiresCache = "build_property.MemTraceRequiresCache";
+    private const string GateSeverity = "build_property._MemTraceGateSeverity";
+
+    public static AnalysisLevel LevelOf(AnalyzerOptions options) => LevelOf(options.AnalyzerConfigOptionsProvider);
+
+    /// <summary>An invalid value counts as the default.</summary>
+    public static AnalysisLevel LevelOf(AnalyzerConfigOptionsProvider options) =>
+        AnalysisLevel.Named(Read(options, Level)) ?? AnalysisLevel.Default;
+
+    public static string? InvalidLevel(AnalyzerOptions options) =>
+        Read(options, Level) is var name && AnalysisLevel.Named(name) is null ? name : null;
 
     public static bool ChecksPools(AnalyzerOptions options) => IsOn(options, Pools);
 
@@ -38,15 +49,19 @@ internal static class BuildProperties
     public static bool FixesOnlyAttributes(AnalyzerOptions options) =>
         Read(options, Fixes).ToUpperInvariant() is not ("" or "ALL");
 
-    /// <summary>What the build targets make of <c>MemTraceRequiresCache</c>. Null if this build does not ask for a cache.</summary>
-    public static DiagnosticSeverity? SeverityOfMissingCache(AnalyzerOptions options) =>
-        Enum.TryParse<DiagnosticSeverity>(Read(options, MissingCache), out var severity) ? severity : null;
+    public static bool AsksForCache(AnalyzerOptions options) => IsOn(options, RequiresCache);
+
+    /// <summary>The severity that the build targets choose for MT4004. Null if this build is no gate.</summary>
+    public static DiagnosticSeverity? SeverityInGate(AnalyzerOptions options) =>
+        Enum.TryParse<DiagnosticSeverity>(Read(options, GateSeverity), out var severity) ? severity : null;
 
     private static bool IsOn(AnalyzerOptions options, string key) => Flag(options, key) ?? false;
 
     private static bool? Flag(AnalyzerOptions options, string key) =>
         bool.TryParse(Read(options, key), out var isOn) ? isOn : null;
 
-    private static string Read(AnalyzerOptions options, string key) =>
-        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";
+    private static string Read(AnalyzerOptions options, string key) => Read(options.AnalyzerConfigOptionsProvider, key);
+
+    private static string Read(AnalyzerConfigOptionsProvider options, string key) =>
+        options.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";
 }

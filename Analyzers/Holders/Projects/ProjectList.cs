@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Generator;
 using Microsoft.CodeAnalysis;
@@ -35,6 +36,8 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
     public bool IsForNativeAot => Flag("aot") ?? false;
 
+    public AnalysisLevel Level => AnalysisLevel.Named(values["level"].FirstOrDefault()) ?? AnalysisLevel.Default;
+
     /// <summary>Searches the text without parsing it. Even an alias of an attribute has to spell its name once.</summary>
     public bool MayHaveSources(CancellationToken cancellationToken) =>
         ChecksLibraryCaches
@@ -67,6 +70,7 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             ChecksLibraryCaches = ChecksLibraryCaches,
             IsDeclaredTest = IsDeclaredTest,
             IsForNativeAot = IsForNativeAot,
+            Level = Level,
             PendingGenerators = [.. Generators()],
             ListedSettings =
             [

@@ -35,6 +35,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
 
     public bool IsForNativeAot { get; init; }
 
+    /// <summary>The level of its own build.</summary>
+    public AnalysisLevel Level { get; init; } = AnalysisLevel.Default;
+
     /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
     public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
 
@@ -97,6 +100,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
             IsDeclaredTest = BuildProperties.IsTestProject(options),
             IsForNativeAot = BuildProperties.IsForNativeAot(options),
+            Level = BuildProperties.LevelOf(options),
         };
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
@@ -109,6 +113,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             ChecksLibraryCaches = list?.ChecksLibraryCaches ?? false,
             IsDeclaredTest = list?.IsDeclaredTest,
             IsForNativeAot = list?.IsForNativeAot ?? false,
+            Level = list?.Level ?? AnalysisLevel.Default,
         };
 
     private static IEnumerable<NamedReference> ReferencesOf(Compilation compilation) =>

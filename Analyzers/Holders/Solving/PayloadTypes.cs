@@ -166,11 +166,15 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         }
     }
 
-    private static bool Fits(FlowFact fact, ValueShape node) =>
+    private bool Fits(FlowFact fact, ValueShape node) =>
         node.Holds(ShapeKind.Any)
         || fact switch
         {
             { Path.Head.Field: { } field } => node.MayBe(field.ContainingType),
+            { Path: { Head.IsWildcard: true, Rest.Head.Field: { } field } } => shapes.LeadsTo(
+                node,
+                field.ContainingType
+            ),
             { Path.Head.Position: >= 0 } => node.Holds(ShapeKind.Tuple),
             { Path: not null } => Array.Exists(node.Layers, layer =>
                 layer.Kind == ShapeKind.Delegate || layer.KeepsDelegate || layer.IsAwaitable

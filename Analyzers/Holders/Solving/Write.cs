@@ -20,6 +20,14 @@ internal sealed record Write(WriteKind Kind, AccessPath? Place)
     /// <summary>It changes the object in the first slot, and does not replace that object.</summary>
     public bool GoesThroughFirstSlot => Place is not null && (Kind != WriteKind.Assign || Place.Rest is not null);
 
+    /// <summary>The same write, as the object in a slot has it. Null if it does not go through that slot.</summary>
+    public Write? Behind(AccessSlot slot) =>
+        Place is { Head.IsWildcard: true } ? (this with { Place = Place.Rest }).Behind(slot) ?? this
+        : GoesThroughFirstSlot && Place!.Head == slot ? this with { Place = Place.Rest }
+        : null;
+
+    public Write Shorten() => this with { Place = Place?.Shorten() };
+
     public static Write By(Edge edge) =>
         edge switch
         {

@@ -47,8 +47,11 @@ internal sealed class HolderGrowth(ShapeTable shapes)
                 )
             );
 
-    /// <summary>A linked list is a collection too.</summary>
+    /// <summary>A linked list is a collection too, and a shortened path may have left one out.</summary>
     private bool HasCollection(AccessPath? path) =>
         path is not null
-        && path.Slots.Any(slot => slot.Type is { } type && (shapes.Of(type).HasCollection || slot.IsNodeLink));
+        && (
+            path.IsShortened
+            || path.Slots.Any(slot => slot.Type is { } type && (shapes.Of(type).HasCollection || slot.IsNodeLink))
+        );
 }

@@ -7,6 +7,8 @@ internal sealed class CheckSet
 {
     public KeptCopyCheck KeptCopies { get; } = new();
 
+    public ReportCheck Reports { get; } = new();
+
     public AmountCheck Amounts { get; } = new();
 
     public PlainCopyCheck PlainCopies { get; } = new();
@@ -20,9 +22,10 @@ internal sealed class CheckSet
     public ContractCheck Contracts { get; } = new();
 
     /// <summary>The checks that only observe come first, because the others may exempt a copy.</summary>
-    public Check[] InOrder() =>
+    public Check[] InOrder(ExecutionOptions options) =>
         [
             KeptCopies,
+            .. options.ChecksQueues ? new[] { new QueueCheck() } : [],
             new ForeignValueCheck(),
             new PlainNumberCheck(),
             new UncountedCopyCheck(),
@@ -30,7 +33,7 @@ internal sealed class CheckSet
             new ViewCheck(),
             new ResizeCheck(),
             new ReleaseCheck(),
-            new ReportCheck(),
+            Reports,
             new BackgroundUseCheck(),
             Traces,
             PlainCopies,

@@ -7,8 +7,15 @@ namespace MemTrace.Analyzers.Paths.Checks;
 /// <summary>Each portion of a copy is reported exactly once (MT1001 to MT1004), and before the member is suspended (MT1006).</summary>
 internal sealed class ReportCheck : Check
 {
-    public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber) =>
+    /// <summary>Where the copies from each source are reported.</summary>
+    public HashSet<(Acquisition Source, Site Site)> Sites { get; } = [];
+
+    public override void OnReport(PathRun path, Symbol part, Portion portion, bool isNumber)
+    {
+        var copy = path.State.ObligationAround(part);
+        Sites.Add((copy.Origin.Source, path.SiteFor(copy)));
         CheckRepeat(path, part, portion);
+    }
 
     public override void OnTransfer(PathRun path, Symbol part, Accounting how)
     {

@@ -50,6 +50,9 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>A field that holds it and does not own it.</summary>
     public Field? StoredIn { get; init; }
 
+    /// <summary>The store that has put it into an owned collection, and that collection. Null once it is taken out.</summary>
+    public (Site Store, Field Queue)? Queued { get; init; }
+
     /// <summary>What it was reported to, if that is known.</summary>
     public TraceId? Trace { get; init; }
 

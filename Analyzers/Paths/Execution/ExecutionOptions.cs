@@ -11,6 +11,9 @@ internal sealed record ExecutionOptions
 
     public bool ChecksPools { get; init; }
 
+    /// <summary>A copy must be reported before it waits in an owned collection.</summary>
+    public bool ChecksQueues { get; init; }
+
     /// <summary>The analyzed object starts at its constructor, so nothing about its state is assumed.</summary>
     public bool IsHistory { get; init; }
 

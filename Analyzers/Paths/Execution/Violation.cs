@@ -37,6 +37,7 @@ internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site,
         Kind switch
         {
             ViolationKind.Unreported or ViolationKind.ReleasedUnreported or ViolationKind.BorrowKept => true,
+            ViolationKind.Queued => true,
             ViolationKind.NotDisposed or ViolationKind.Exposed => Portion != Portion.None,
             _ => false,
         };
@@ -52,6 +53,9 @@ internal enum ViolationKind
     ReleasedUnreported,
     UsedAfterRelease,
     HeldAcrossSuspension,
+
+    /// <summary>It stays in an owned collection, which has yet to report it.</summary>
+    Queued,
     BorrowKept,
 
     /// <summary>A borrow may go to callers that no attribute tells of it. This gives only a doubt.</summary>

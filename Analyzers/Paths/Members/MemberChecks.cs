@@ -10,7 +10,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Paths.Members;
 
 /// <summary>Checks each member by itself, once.</summary>
-internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
+internal sealed class MemberChecks(LoweringContext context, FlowOptions settings)
 {
     private const int MaxHelperWeight = 500;
 
@@ -20,10 +20,13 @@ internal sealed class MemberChecks(LoweringContext context, bool allExceptions)
 
     public LoweringContext Context => context;
 
+    public FlowOptions Settings => settings;
+
     public ExecutionOptions OptionsFor(INamedTypeSymbol type) =>
         new()
         {
-            AllExceptions = allExceptions,
+            AllExceptions = settings.AllExceptions,
+            ChecksQueues = settings.WarnsOfLateCounts,
             ChecksPools = context.Contracts.ChecksPools,
             Flows = context.Flows,
             MayChangeOwner = MayChangeOwner,

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Inference;
@@ -23,7 +24,7 @@ internal static class ReportedFields
         var inferred = context.Inferred;
         for (var pass = 1; fields.Count > 0; pass++)
         {
-            var members = new MemberChecks(context, allExceptions: false);
+            var members = new MemberChecks(context, FlowOptions.Default);
             var found = fields.ConvertAll(field =>
                 (field.Field, field.Facts, Portion: LeftUnreported(field.Field, field.Facts, members))
             );

@@ -49,6 +49,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict => ("an implementation has storage of its own", InImplementation(verdict)),
             verdict => ("an enumerator passes its current element on", InEnumerator(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
+            verdict => ("it may wait for room for its own count", MayWaitForRoom(verdict, check) ? null : verdict),
         ];
         foreach (var rule in rules)
         {
@@ -187,6 +188,24 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         && SymbolEqualityComparer.Default.Equals(TypeShapes.ElementOf(field.ContainingType), field.HeldType())
             ? verdict.Doubted(Remedy.CopyBorrow.For("it may be only the current element of an enumerator"))
             : verdict;
+
+    /// <summary>As a suggestion, MT1006 is shown for such a wait too.</summary>
+    private bool MayWaitForRoom(Verdict verdict, MemberCheck? check)
+    {
+        if (
+            !members.Settings.WarnsOfLateCounts
+            || verdict.Example is not { Kind: ViolationKind.HeldAcrossSuspension, Site: SourceSite wait } held
+        )
+            return false;
+        var member = OperationsOf(check!.Method).ToList();
+        var waits = new RoomWaits(OperationsOf, Context.Contracts.For);
+        return check
+            .Outcome.ReportsOf(held.Copy.Origin.Source)
+            .OfType<SourceSite>()
+            .Any(count => waits.MayBeFor(member, wait.Node, count.Node));
+
+        IEnumerable<IOperation> OperationsOf(IMethodSymbol method) => MemberOperations.Of(method, Context);
+    }
 
     /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>
     private static Verdict RentedForUnseenCallers(Verdict verdict) =>

@@ -91,6 +91,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                     Site = held.Origin!.Site,
                 }
                 : null,
+            report is null ? Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.Queued]) : null,
             release is { Kind: FindingKind.UsedAfterRelease } or { Kind: FindingKind.ReleasedUnreported, Doubt: null }
                 ? null
                 : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept])
@@ -320,6 +321,11 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                 violations.Exists(violation => violation.Copy.IsKeptWithoutOwner) ? KeptOn.FaultyPath
                 : run.Checks.KeptCopies.Paths.Exists(path => path.Copy.Origin.Site == origin.Site) ? KeptOn.OtherPaths
                 : KeptOn.NoPath,
+            ReportingOwner = run
+                .Checks.KeptCopies.Paths.Where(path => path.Copy.Origin.Site == origin.Site)
+                .Select(path => path.Copy.KeptBy)
+                .Prepend(origin.Source)
+                .FirstOrDefault(owner => owner is { Kind: AcquisitionKind.Field, Portion: not Portion.None }),
         };
         return _doubts.Weigh(verdict, violations);
     }

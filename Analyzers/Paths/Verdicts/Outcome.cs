@@ -25,6 +25,9 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 
     public IEnumerable<KeptPath> KeptPaths => Runs.SelectMany(run => run.Checks.KeptCopies.Paths);
 
+    public IEnumerable<Site> ReportsOf(Acquisition? source) =>
+        Runs.SelectMany(run => run.Checks.Reports.Sites).Where(one => one.Source == source).Select(one => one.Site);
+
     public Summary Summary => field ??= Summarize();
 
     /// <summary>Explores once.</summary>

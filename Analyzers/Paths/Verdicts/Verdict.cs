@@ -57,8 +57,15 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>A report is missing on one path, and another path reports the same copy twice.</summary>
     public bool IsAlsoReportedTwice { get; init; }
 
+    /// <summary>The field that the copy comes from, or goes to on some path, if that field answers for its report.</summary>
+    public Acquisition? ReportingOwner { get; init; }
+
+    /// <summary>The copy waits in an owned collection before it is reported.</summary>
+    public bool IsQueued => Example?.Kind == ViolationKind.Queued;
+
     public bool IsSuggestion =>
-        Kind
+        !IsQueued
+        && Kind
             is FindingKind.HeldAcrossSuspension
                 or FindingKind.NotReleasedOnException
                 or FindingKind.PayloadCopied

@@ -8,6 +8,8 @@ namespace MemTrace.Analyzers.Rules.Configuration;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003InvalidOption)
 {
+    private const string InConfigFile = "in .editorconfig or .globalconfig";
+
     private protected override void Register(RuleContext context) =>
         context.Start.RegisterCompilationEndAction(end =>
         {
@@ -20,9 +22,11 @@ public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003I
                 .Distinct(StringComparer.OrdinalIgnoreCase);
 
             foreach (var value in values)
-                Report(AnalysisOptions.Exceptions, value, "'explicit' or 'all'");
+                Report(AnalysisOptions.Exceptions, value, $"'explicit' or 'all' {InConfigFile}");
             if (BuildProperties.InvalidPoolsValue(end.Options) is { } pools)
-                Report(BuildProperties.Pools, pools, "'true' or 'false'");
+                Report(BuildProperties.Pools, pools, $"'true' or 'false' {InConfigFile}");
+            if (BuildProperties.InvalidLevel(end.Options) is { } level)
+                Report("MemTraceAnalysisLevel", level, AnalysisLevel.ValidNames);
 
             // The compiler does not tell analyzers which configuration file a value comes from.
             void Report(string option, string value, string validValues) =>

@@ -45,7 +45,7 @@ internal sealed class ProjectAnalysis(
             shared =>
             {
                 if (!_checks.TryGetValue(options, out var members))
-                    _checks[options] = members = new(shared, options.AllExceptions);
+                    _checks[options] = members = new(shared, options);
                 return read(new(group, members));
             },
             cancellation

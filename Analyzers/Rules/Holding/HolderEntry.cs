@@ -12,6 +12,7 @@ internal sealed record HolderEntry(string CheckId, string Member)
         Descriptors.MT1007BorrowKept,
         Descriptors.MT1010UncountedHolder,
         Descriptors.MT1011UncountedCollection,
+        Descriptors.MT5002AnalysisStopped,
     ];
 
     public string? Part => CheckId.Split(['/'], 2).ElementAtOrDefault(1);

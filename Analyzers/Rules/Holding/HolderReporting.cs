@@ -11,11 +11,7 @@ internal static class HolderReporting
     public static void Register(RuleContext context, DiagnosticDescriptor rule)
     {
         var (analysis, options) = (context.Analysis, context.Start.Options);
-        var mayHaveHolders =
-            context.Contracts is not null
-            || BuildProperties.ChecksLibraryCaches(options)
-            || ReferenceFollowing.IsOn(context.Compilation, options);
-        if (!mayHaveHolders)
+        if (!MayHaveHolders(context))
             return;
         context.Start.RegisterSemanticModelAction(file =>
             Report(InFile(analysis, rule, file.SemanticModel.SyntaxTree, file.CancellationToken), file.ReportDiagnostic)
@@ -33,6 +29,11 @@ internal static class HolderReporting
                 report(finding);
         }
     }
+
+    public static bool MayHaveHolders(RuleContext context) =>
+        context.Contracts is not null
+        || BuildProperties.ChecksLibraryCaches(context.Start.Options)
+        || ReferenceFollowing.IsOn(context.Compilation, context.Start.Options);
 
     private static IEnumerable<Diagnostic?> InFile(
         SharedAnalysis analysis,

@@ -30,6 +30,7 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
             or FindingKind.WrongAmount
             or FindingKind.CounterMismatch
             or FindingKind.UsedAfterRelease => IsAboutBytesIn(store.StatementsOfCopy, finding),
+            FindingKind.HeldAcrossSuspension => store.Verdict.IsLate && IsAboutBytesIn(store.Statements, finding),
             FindingKind.Undecided => store.Verdict.State != HolderState.Uncounted
                 && IsAboutBytesIn(store.Statements, finding),
             _ => false,

@@ -105,10 +105,13 @@ internal static class Baseline
         List<BaselineEntry> old
     )
     {
-        var accepting =
-            finding.Rule.Id == Descriptors.MT1011UncountedCollection.Id
-                ? finding.Rule
-                : Descriptors.MT1010UncountedHolder;
+        DiagnosticDescriptor[] withOwnEntries =
+        [
+            Descriptors.MT1011UncountedCollection,
+            Descriptors.MT5002AnalysisStopped,
+        ];
+        var accepting = Array.Find(withOwnEntries, rule => rule.Id == finding.Rule.Id)
+            ?? Descriptors.MT1010UncountedHolder;
         var ofMember = (finding.Rule, finding.Rule.Id, finding.Member!);
         return finding switch
         {

@@ -19,11 +19,19 @@ internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder
         var entries = BaselineFile
             .EntriesIn(BaselineFile.PathFor(project.Path))
             .Select(entry => HolderEntry.Of(entry.Rule, entry.Member))
-            .OfType<HolderEntry>();
+            .OfType<HolderEntry>()
+            .Concat(HolderEntry.AllOf(linked))
+            .ToList();
         var hasStopped = holders.Failure is not null || holders.Holders.Any(holder => holder.IsLimit);
-        return from target in holders.EntryMatchIn(linked, default).TargetsOf(entries.Concat(HolderEntry.AllOf(linked)))
+        var ofHolders =
+            from target in holders.EntryMatchIn(linked, default).TargetsOf(entries)
             let hasHolder = holders.CountAcceptedBy(target, default) > 0
             select new EntryUse(target.Entry, target.Member, hasHolder, hasStopped && !hasHolder && !IsCounted(target));
+        var ofLenders =
+            from entry in entries.Where(LimitEntries.IsOne)
+            let hasLimit = holders.Holders.Any(holder => holder.IsLimit && LimitEntries.Accepts(entry, holder))
+            select new EntryUse(entry, entry.Member, hasLimit, MayBeBehindLimit: holders.Failure is not null);
+        return ofHolders.Concat(ofLenders);
 
         bool IsCounted(EntryTarget target) =>
             holders.Holders.Any(holder => holder.State == HolderState.Counted && target.Contains(holder.Location));

@@ -40,7 +40,7 @@ internal sealed record Finding(
     /// <summary>The verdict with which it counts as a place itself, as a holder does. Null if it does not.</summary>
     public PlaceVerdict? OwnVerdict =>
         IsAboutCopy ? null
-        : IsUndecided ? PlaceVerdict.Undecided
+        : IsUndecided || LimitOf is not null ? PlaceVerdict.Undecided
         : IsWarningOrError ? PlaceVerdict.Faulty
         : null;
 

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
@@ -43,13 +42,11 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
     /// <summary>The findings of its holders, in any project. One in a project below costs another analysis, so those that are shown already are left out.</summary>
     public IEnumerable<Diagnostic> HoldersBeyond(IEnumerable<Diagnostic> shown)
     {
-        var known = shown.Select(finding => (finding.Location, AnalyzerRules.IsFault(finding))).ToHashSet();
-        var others = Holders.Holders.Where(holder =>
-            !known.Contains((holder.Location, holder.State == HolderState.Uncounted))
-        );
+        var known = shown.Select(finding => (finding.Location, finding.Id)).ToHashSet();
+        var others = Holders.Holders.Where(holder => !known.Contains((holder.Location, Holders.RuleFor(holder).Id)));
         var skipped = Holders
             .SkippedSubtractionsIn(_ => true, default)
-            .Where(finding => !known.Contains((finding.Location, AnalyzerRules.IsFault(finding))));
+            .Where(finding => !known.Contains((finding.Location, finding.Id)));
         return Holders.For(others, default).Concat(skipped);
     }
 

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
@@ -12,6 +13,9 @@ internal sealed class SetupNotes(string solutionFolder)
     private readonly List<LoadedProject> _projects = [];
 
     public IReadOnlyList<LoadedProject> Targets => _projects;
+
+    private AnalysisLevel OldestLevel =>
+        AnalysisLevel.OldestOf(_projects.Select(project => BuildProperties.LevelOf(project.Options)));
 
     public void Add(LoadedProject project)
     {
@@ -40,6 +44,9 @@ internal sealed class SetupNotes(string solutionFolder)
             yield return note;
         if (scope is not null && _lackingCache.Count > 0)
             yield return $"These projects set MemTraceRequiresCache and have no annotated cache, so the gate fails with MT4004: {string.Join(", ", _lackingCache)}.";
+
+        if (scope is not null && projects.Exists(project => project.IsChecked) && OldestLevel != AnalysisLevel.Latest)
+            yield return $"Checked at analysis level {OldestLevel.Name}. Level {AnalysisLevel.Latest.Name} has more checks: try it with -p MemTraceAnalysisLevel={AnalysisLevel.Latest.Name}.";
 
         if (!projects.Exists(project => project.IsChecked))
             yield return "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers.";

@@ -136,6 +136,7 @@ internal static class EventWords
             ViolationKind.ReleasedUnreported => "is released, although it was not counted",
             ViolationKind.UsedAfterRelease => "is used after its release",
             ViolationKind.HeldAcrossSuspension => "is not counted before the method is suspended",
+            ViolationKind.Queued => "is not counted before it is stored",
             ViolationKind.LentOutOfSight => "is returned to callers that MemTrace may not see",
             ViolationKind.BorrowKept => "is kept uncounted",
             ViolationKind.WrongTrace => "is released from another trace than it was counted in",

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using MemTrace.Analyzers.Common;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Install;
@@ -22,7 +23,11 @@ internal sealed class BuildFiles(InstallLayout layout)
         var (file, isNew) = (Open(path, Template()), !File.Exists(path));
         Set("MemTracePackageVersion", ToolPackages.Version);
         if (isNew)
+        {
+            Set("MemTraceAnalysisLevel", AnalysisLevel.Latest.Name);
             Set("MemTraceLibraryCaches", checksLibraryCaches ? "true" : "false");
+        }
+
         return isNew;
 
         void Set(string property, string value) =>

@@ -20,7 +20,8 @@ internal sealed class CacheStores(
 {
     private readonly Dictionary<ISymbol, bool> _hasCount = new(SymbolEqualityComparer.Default);
 
-    public bool IsEntryOrLink(Chain chain) => stores.IsCached(chain) && EndsWithEntry(chain);
+    public bool IsEntryOrLink(Chain chain) =>
+        stores.IsCached(chain) ? EndsWithEntry(chain) : IsInListOfGenericCache(chain);
 
     /// <summary>Each insertion into a second tier needs its count. The tier's other fields only link what it has counted.</summary>
     public bool IsInCountedTier(Chain chain)
@@ -68,6 +69,19 @@ internal sealed class CacheStores(
         && caches.StorageBeside(chain.Arrival) is [_, ..]
         && !stores.SiblingsOf(chain).Any(sibling => caches.Storage.Contains(sibling.Arrival.Field!));
 
+    /// <summary>
+    /// <c>_blocks.Set(key, block)</c> inserts an entry into the storage of an <c>Lru&lt;byte[]&gt;</c>, and into its list. The holder of a
+    /// generic list is the field that has the cache. It is a part of that cache all the same, if the list is.
+    /// </summary>
+    private bool IsInListOfGenericCache(Chain chain)
+    {
+        if (chain.Payload.Write?.Place?.Slots.LastOrDefault(caches.IsInCache) is not { IsOwnField: false } list)
+            return false;
+        var storage = caches.StorageBeside(list);
+        return stores.SiblingsOf(chain).Any(entry => stores.IsCached(entry) && storage.Contains(entry.Arrival.Field!))
+            && !OutlivesStorage(list, storage);
+    }
+
     /// <summary>Whether a field of a cache loses an entry when the storage does.</summary>
     private bool EndsWithEntry(Chain chain)
     {
@@ -79,13 +93,15 @@ internal sealed class CacheStores(
         if (caches.StorageBeside(chain.Arrival) is not [_, ..] storage)
             return true;
 
-        var outlivesStorage = !removals.MayBeEmptied(field) && storage.Exists(Evicts);
         var getsEvictedEntry =
             chain.StartsAtStorage
             && !counts.Along(chain).Exists(count => !count.IsEnd)
             && !storage.Exists(entries => fields.IsEmptiedWith(field, entries));
-        return !outlivesStorage && !getsEvictedEntry;
+        return !OutlivesStorage(field, storage) && !getsEvictedEntry;
     }
+
+    private bool OutlivesStorage(AccessSlot field, List<AccessSlot> storage) =>
+        !removals.MayBeEmptied(field) && storage.Exists(Evicts);
 
     /// <summary>An array loses an entry whenever its slot is overwritten.</summary>
     private bool Evicts(AccessSlot storage) => storage.Type is IArrayTypeSymbol || removals.IsEverEmptied(storage);

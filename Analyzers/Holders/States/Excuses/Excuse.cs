@@ -7,6 +7,11 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <param name="Find">Null if the excuse does not apply to a chain.</param>
 internal sealed record Excuse(StoreVerdict Verdict, Func<Chain, Grounds?> Find)
 {
+    /// <summary>False if it would also let bytes pass that wait before their count. <see cref="LateCounts"/> asks only the others.</summary>
+    public bool CoversLateCount { get; private init; } = true;
+
+    public Excuse UnlessLate() => this with { CoversLateCount = false };
+
     public StoreVerdict? Apply(Chain chain) =>
         Find(chain) is { } grounds
             ? Verdict with

@@ -16,6 +16,9 @@ internal sealed class FlowDoubts(FlowGraph graph, PassedFields passed)
     public static bool HasUnknownType(Chain chain) =>
         chain is { Payload.Content: Content.Unknown, KeepsCachedArray: false };
 
+    public static SyntaxNode? ShorteningIn(Chain chain) =>
+        chain.Links.FirstOrDefault(link => link.Step.Fact.IsShortened)?.Syntax;
+
     public Grounds? UnknownStepOf(Chain chain)
     {
         if (!chain.Payload.IsPossible)

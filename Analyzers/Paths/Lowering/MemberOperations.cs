@@ -1,11 +1,10 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
-namespace MemTrace.Analyzers.Counters.Members;
+namespace MemTrace.Analyzers.Paths.Lowering;
 
 /// <summary>Reads the operations of a member, without paths.</summary>
 internal static class MemberOperations

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+
+namespace MemTrace.Analyzers.Common;
+
+/// <summary>A value of <c>MemTraceAnalysisLevel</c>, with all that it changes. No other code compares levels by their names.</summary>
+/// <remarks>
+/// At a released level, a later release adds no warning and no MT5001. So whatever can add one is a property here, which only the
+/// unreleased level turns on. <c>MemTrace.Analyzers.targets</c> names the levels too, to choose their severities.
+/// </remarks>
+internal sealed record AnalysisLevel(string Name)
+{
+    private const string LatestName = "latest";
+
+    /// <summary>The level of a project that names none.</summary>
+    public static readonly AnalysisLevel Default = new("0.8");
+
+    /// <summary>Oldest first.</summary>
+    public static readonly ImmutableArray<AnalysisLevel> All =
+    [
+        Default,
+        new("0.9")
+        {
+            WarnsOfLateCounts = true,
+            WarnsOfLimits = true,
+            ShortensPaths = true,
+            FollowsCopiesInDelegates = true,
+        },
+    ];
+
+    public static AnalysisLevel Latest => All[^1];
+
+    /// <summary>For a message: <c>'0.8', '0.9' or 'latest'</c>.</summary>
+    public static string ValidNames => $"{string.Join(", ", All.Select(level => $"'{level.Name}'"))} or '{LatestName}'";
+
+    /// <summary>MT1006 is a warning. It also shows a copy that waits in an owned collection, and a cached value that waits at an <c>await</c>.</summary>
+    public bool WarnsOfLateCounts { get; private init; }
+
+    /// <summary>A limit of the holder analysis is MT5002, and its crash is MT4004. Otherwise both are MT5001.</summary>
+    public bool WarnsOfLimits { get; private init; }
+
+    /// <summary>The holder analysis caps the distinct paths at a value, and shortens the others. Otherwise it caps facts, and drops the others.</summary>
+    public bool ShortensPaths { get; private init; }
+
+    /// <summary>A delegate that gets payload and another buffer may copy one into the other.</summary>
+    public bool FollowsCopiesInDelegates { get; private init; }
+
+    /// <summary>Null if there is no such level.</summary>
+    public static AnalysisLevel? Named(string? name) =>
+        string.IsNullOrEmpty(name) ? Default
+        : LatestName.Equals(name, StringComparison.OrdinalIgnoreCase) ? Latest
+        : All.FirstOrDefault(level => level.Name == name);
+
+    /// <summary>The level for code that is analyzed together. No project then gets a warning that its own level lacks.</summary>
+    public static AnalysisLevel OldestOf(IEnumerable<AnalysisLevel> levels) =>
+        All.Intersect(levels).FirstOrDefault() ?? Default;
+}
