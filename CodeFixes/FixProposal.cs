@@ -19,6 +19,9 @@ internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceE
     /// <summary>A report may show that the copy also needs a release. The fix then adds that too, or changes nothing.</summary>
     public bool MayNeedRelease { get; init; }
 
+    /// <summary>The edit only changes where copies must be reported. The fix then moves their reports too, or changes nothing.</summary>
+    public bool MovesReports { get; init; }
+
     /// <summary>The check cannot tell whether the edit is safe, so Fix All never applies it.</summary>
     public bool NeedsReview { get; init; }
 

@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 
@@ -50,7 +51,7 @@ internal sealed class DiagnosticChanges(AnalyzedDocument source, IEnumerable<Tex
             {
                 var start = OldStart(now.Location);
                 var index = unmatched.FindIndex(old =>
-                    old.Id == now.Id && isSame(old.Location.SourceSpan.Start, start)
+                    IsOfSameKind(old, now) && isSame(old.Location.SourceSpan.Start, start)
                 );
                 if (index < 0)
                 {
@@ -65,6 +66,10 @@ internal sealed class DiagnosticChanges(AnalyzedDocument source, IEnumerable<Tex
             return rest;
         }
     }
+
+    /// <summary>A report that a field owes is another fault than one that its member owes, and has another fix.</summary>
+    private static bool IsOfSameKind(Diagnostic old, Diagnostic now) =>
+        old.Id == now.Id && ReportAtStore.AppliesTo(old) == ReportAtStore.AppliesTo(now);
 
     private static (string, TextSpan) KeyOf(Diagnostic diagnostic) => (diagnostic.Id, diagnostic.Location.SourceSpan);
 

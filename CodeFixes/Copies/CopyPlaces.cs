@@ -16,6 +16,12 @@ internal sealed class CopyPlaces(Fault fault)
     /// <summary>The places after the acquisition that the finding names.</summary>
     public static IEnumerable<CopyPlace> Of(Fault fault) => new CopyPlaces(fault).All();
 
+    /// <summary>The same, but a copy that is assigned to a field or an element gets a name and a place before that.</summary>
+    public static IEnumerable<CopyPlace> BeforeStore(Fault fault) =>
+        fault.Value is { Parent: AssignmentExpressionSyntax store } value && fault.SymbolOf(store.Left) is not (ILocalSymbol or IParameterSymbol)
+            ? new CopyPlaces(fault).OfNested(value)
+            : Of(fault);
+
     private IEnumerable<CopyPlace> All() => fault.Acquisition switch
     {
         ParameterSyntax parameter => OfParameter(parameter),

@@ -10,7 +10,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Reporters;
 
-/// <summary>Edits that report or release what an owned field or property loses, right before it is overwritten, removed or cleared.</summary>
+/// <summary>Edits that release what an owned field or property loses, right before it is overwritten, removed or cleared.</summary>
 /// <param name="fault">The finding.</param>
 /// <param name="ways">Writes the statements that do it.</param>
 internal sealed class OwnedLosses(Fault fault, Func<Fault, CopyPlace, IEnumerable<NewStatement[]>> ways)

@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
-using MemTrace.CodeFixes.Releasing;
 
 namespace MemTrace.CodeFixes.Reporters;
 
@@ -31,28 +30,16 @@ internal static class ReportWriter
     }
 
     /// <summary>Statements that report the copy at a place, the best first.</summary>
-    public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place) => Ways(fault, place, static (_, _) => []);
-
-    /// <summary>Whether the best of those statements pass the copy's byte count, not the copy.</summary>
-    public static bool ReportsNumber(Fault fault, CopyPlace place) =>
-        new ReporterSearch(fault, place.Position).Calls(place.Name, fault.Source.Shapes.OfMarked(place.Type).Innermost.Type, fault.Portion, place.Symbol).FirstOrDefault() is not { Amount: null };
-
-    /// <summary>Statements that report a copy whose life ends at the place, and release it there, the best first.</summary>
-    public static IEnumerable<NewStatement[]> LastWays(Fault fault, CopyPlace place) =>
-        Ways(fault, place, (name, type) => ReleaseWriter.ByItself(fault, place with { MayBeNull = false }, name, type).FirstOrDefault());
-
-    /// <param name="fault">The finding.</param>
-    /// <param name="place">Where the copy is at hand.</param>
-    /// <param name="next">What stands behind the report of a copy with that name and type; null where that cannot be written.</param>
-    private static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place, Func<string, ITypeSymbol, NewStatement[]?> next)
+    public static IEnumerable<NewStatement[]> Ways(Fault fault, CopyPlace place)
     {
         var search = new ReporterSearch(fault, place.Position);
         return EachCopy.Ways(fault, place.Name, place.Type, place.Symbol, Reports).SelectMany(way => NullGuard.Ways(fault, place, way));
 
         IEnumerable<NewStatement[]> Reports(string name, ITypeSymbol type, ISymbol? symbol) =>
-            from report in search.Calls(name, type, fault.Portion, symbol)
-            let after = next(name, type)
-            where after is not null
-            select new[] { NewStatement.Line(report.Text) }.Concat(after).ToArray();
+            search.Calls(name, type, fault.Portion, symbol).Select(static report => new[] { NewStatement.Line(report.Text) });
     }
+
+    /// <summary>Whether the best of those statements pass the copy's byte count, not the copy.</summary>
+    public static bool ReportsNumber(Fault fault, CopyPlace place) =>
+        new ReporterSearch(fault, place.Position).Calls(place.Name, fault.Source.Shapes.OfMarked(place.Type).Innermost.Type, fault.Portion, place.Symbol).FirstOrDefault() is not { Amount: null };
 }

@@ -15,7 +15,10 @@ namespace MemTrace.CodeFixes.Reporting;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1001ReportFix)), Shared]
 public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault)
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
+        ReportAtStore.AppliesTo(fault.Diagnostic) ? ReportAtStore.Proposals(fault) : InThisMember(fault);
+
+    private static IEnumerable<FixProposal> InThisMember(Fault fault)
     {
         foreach (var proposal in FieldFix.Proposals(fault))
             yield return proposal;
@@ -39,8 +42,7 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
     /// </summary>
     private static IEnumerable<SourceEdit> Reports(Fault fault)
     {
-        var lost = OwnedLosses.Edits(fault, fault.HasReleaseHalf ? ReportWriter.LastWays : ReportWriter.Ways);
-        var alone = lost.Concat(ReportWriter.ReportAfterAcquisition(fault));
+        var alone = ReportWriter.ReportAfterAcquisition(fault);
         var reports = !fault.HasReleaseHalf ? alone
             : LocalUses.IsOnlyRead(fault) ? Released(fault).Take(1).Concat(alone)
             : Alternate(alone, Released(fault));

@@ -13,7 +13,10 @@ namespace MemTrace.CodeFixes.Reporting;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1002ReportFix)), Shared]
 public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault)
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
+        ReportAtStore.AppliesTo(fault.Diagnostic) ? ReportAtStore.Proposals(fault) : InThisMember(fault);
+
+    private static IEnumerable<FixProposal> InThisMember(Fault fault)
     {
         foreach (var proposal in FieldFix.Proposals(fault))
             yield return proposal;

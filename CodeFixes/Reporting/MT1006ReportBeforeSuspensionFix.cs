@@ -1,16 +1,26 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Reporting;
 
-/// <summary>Reports before the await or yield.</summary>
+/// <summary>Reports before the store, the await or the yield.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1006ReportBeforeSuspensionFix)), Shared]
 public sealed class MT1006ReportBeforeSuspensionFix() : MemTraceFix("MT1006")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal($"Count {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault));
+        // Only the holder analysis names a lender. It does not know the paths on which the count must end.
+        if (fault.Property(FindingProperties.Lender) is not null)
+        {
+            fault.Refuse("it is not known where an earlier count would have to end. Move the count by hand, and end it on every path.");
+            return [];
+        }
+
+        return ReportAtStore.AppliesTo(fault.Diagnostic)
+            ? ReportAtStore.Proposals(fault)
+            : [new FixProposal($"Count {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault))];
     }
 }
