@@ -124,6 +124,68 @@ public sealed partial class DumpTests
         Assert.DoesNotContain(Secret, JsonHeapReport.Render(report) + new HtmlHeapReport(report).Render());
     }
 
+    [Fact]
+    public async Task EmptyFolder_GetsThePilesOfAProcess_AndTheirGrowth()
+    {
+        const string Leaking = """
+            _ = Task.Run(() => { _ = new Blocker(); });
+            while (!Blocker.Started.Wait(10))
+                GC.Collect();
+            do
+            {
+                for (var index = 0; index < 100; index++)
+                {
+                    AppDomain.CurrentDomain.ProcessExit += new Listener().OnExit;
+                    _ = new Upload();
+                }
+
+                GC.Collect();
+                Console.WriteLine("ready");
+            } while (Console.ReadLine() is not null);
+            Blocker.Ended.Set();
+
+            class Blocker { public static readonly ManualResetEventSlim Started = new(), Ended = new(); ~Blocker() { Started.Set(); Ended.Wait(); } }
+            class Upload { readonly byte[] _data = new byte[40_000]; ~Upload() => _data[0]++; }
+            class Listener { readonly byte[] _data = new byte[20_000]; public void OnExit(object? sender, EventArgs e) => _data[0]++; }
+            """;
+        using var program = new TestProgram(Leaking);
+        var (process, _) = await program.StartAsync();
+        var (folder, file) = (program.PathOf(""), program.PathOf("heap.json"));
+
+        await RunAsync("--output", file);
+        await process.StandardInput.WriteLineAsync();
+        await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);
+        var text = await RunAsync("--since", file, "--output", file);
+
+        var report = JsonHeapReport.Read(file);
+        Assert.Equal(
+            [("finalizer queue", "finalizer queue", "Upload", 4), ("ProcessExit", "static", "Listener", 2)],
+            report
+                .Rows.Take(2)
+                .Select(row =>
+                    (
+                        row.Holders[0].Split('.')[^1],
+                        row.Path!.Root,
+                        row.Types!.Single(type => type!.Name is "Upload" or "Listener")!.Name,
+                        (int)Math.Round(row.GrowthBytes!.Value / 1e6)
+                    )
+                )
+        );
+        Assert.All(report.Rows, row => Assert.Null(row.State));
+        Assert.True(report.ProcessBytes > report.LiveBytes);
+        Assert.Contains("The finalizer of Blocker is running.", text);
+        Assert.Contains("This report uses no source.", text);
+
+        async Task<string> RunAsync(params string[] options)
+        {
+            using StringWriter output = new(),
+                error = new();
+            string[] args = ["measure", folder, "--process-id", $"{process.Id}", .. options];
+            Assert.True(await Tool.Program.RunAsync(args, new(output, error)) == 0, $"{error}");
+            return $"{output}";
+        }
+    }
+
     [Fact, LongTest]
     public async Task ListOfARunningThread_IsInEachSnapshot()
     {
@@ -172,18 +234,18 @@ public sealed partial class DumpTests
     }
 
     [Fact, LongTest]
-    public async Task TakenDump_IsDeletedAtOnce_AndIsRefusedForAnotherSolution()
+    public async Task TakenDump_IsDeletedAtOnce_AndIsMeasuredWithoutAnotherSolution()
     {
         using var program = new TestProgram(TestProgram.Idle);
         var (process, _) = await program.StartAsync();
 
         using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
-        var failure = Assert.Throws<BadInputException>(() => Measure(snapshot, CacheSources.Load("class Other;")));
-
         var path = snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName;
         Assert.EndsWith(".dmp", path);
         Assert.False(Directory.Exists(Path.GetDirectoryName(path)));
-        Assert.Contains("has no assembly of this solution", failure.Message);
+        var report = Measure(snapshot, CacheSources.Load("class Other;"));
+        Assert.False(report.HasSource);
+        Assert.Contains("has no assembly of 'Shop'", Assert.Single(report.Map.Notes));
         Assert.False(process.HasExited);
     }
 

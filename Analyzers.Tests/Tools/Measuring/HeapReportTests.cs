@@ -67,9 +67,17 @@ public sealed class HeapReportTests
             """
                  MB  +cache  state      holder
                20.0     8.0  uncounted  History.Seen  App.cs(13,29)
+                                          handle > History.Seen
+                                          1 Byte[] (20.0 MB)
                 8.0          cache      Cache._pages (counter: 7.9)  App.cs(6,42)
+                                          handle > Cache._pages
+                                          1 Byte[] (8.0 MB)
                 6.0          unmapped   History.Seen  App.cs(20,56)
+                                          handle > History.Seen
+                                          1 Byte[] (6.0 MB)
                 5.0          uncounted  await in History.SendAsync  App.cs(17,89)
+                                          handle > await in History.SendAsync
+                                          1 Byte[] (5.0 MB)
                 1.0                     libraries
                 0.0                     in 1 smaller row
                40.0 live, of which the trace has 7.9
@@ -90,7 +98,7 @@ public sealed class HeapReportTests
         Assert.Equal((1, 40 * MB), ((int)json["version"]!, (long)json["liveBytes"]!));
         Assert.Equal(
             """
-            {"holders":["Shop.History.Seen"],"bytes":20000000,"cachedBytes":8000000,"state":"uncounted","details":[{"kind":"field","assembly":"App","id":"P:Shop.History.Seen","declaration":"App.cs(13,29)","objects":1}]}
+            {"holders":["Shop.History.Seen"],"bytes":20000000,"cachedBytes":8000000,"state":"uncounted","details":[{"kind":"field","assembly":"App","id":"P:Shop.History.Seen","declaration":"App.cs(13,29)","objects":1}],"path":{"root":"handle","steps":["History.Seen"]},"types":[{"name":"Byte[]","count":1,"bytes":20000000},{"name":"List","count":1,"bytes":0}]}
             """,
             json["rows"]![0]!.ToJsonString()
         );
@@ -119,6 +127,56 @@ public sealed class HeapReportTests
                 JsonHeapReport.Render(report),
             ],
             text => Assert.Equal(doubts, text.Contains($"has kept another {megabytes}.0 MB", StringComparison.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData(0, "too low")]
+    [InlineData(3_999_999, "too low")]
+    [InlineData(4_000_000, null)]
+    [InlineData(16_000_000, null)]
+    [InlineData(16_000_001, "too high")]
+    [InlineData(long.MinValue, "too low")]
+    [InlineData(long.MaxValue, "too high")]
+    public void CounterFarFromItsField_IsMarked_AndEndsTheReport(long counter, string? fault)
+    {
+        var report = Report(counter);
+        var lines = new TextHeapReport(report, hasColors: false).Render().TrimEnd().Split('\n');
+        var json = JsonNode.Parse(JsonHeapReport.Render(report))!;
+
+        Assert.Equal(fault, (string?)json["rows"]![1]!["counters"]![0]!["fault"]);
+        Assert.Equal(fault is not null, lines.Any(line => line.Contains($", {fault})", StringComparison.Ordinal)));
+        Assert.All([lines[^1], new HtmlHeapReport(report).Render()], text =>
+            Assert.Equal(fault is not null, text.Contains($"Shop.Cache._bytes is {fault}", StringComparison.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData(999_999, false)]
+    [InlineData(1_000_000, true)]
+    public void CounterOfASmallField_IsNotMarked(long bytes, bool isMarked)
+    {
+        var heap = new TestHeap();
+        heap.Service("Shop.Cache", ("_pages", heap.List(heap.Buffer(bytes))));
+
+        var report = s_join.Value(new(heap.ToGraph()) { Counters = CounterOf(0) });
+
+        Assert.Equal(isMarked, report.WrongCounters.Any());
+    }
+
+    [Theory]
+    [InlineData(100, false)]
+    [InlineData(101, true)]
+    public void ProcessThatIsMostlyNative_GetsARemark(long megabytes, bool hasRemark)
+    {
+        var report = s_join.Value(new(_heap.ToGraph()) { CommittedBytes = 50 * MB, ProcessBytes = megabytes * MB });
+
+        Assert.Equal(megabytes * MB, (long)JsonNode.Parse(JsonHeapReport.Render(report))!["processBytes"]!);
+        Assert.Equal(
+            hasRemark,
+            new TextHeapReport(report, hasColors: false)
+                .Render()
+                .Contains("outside the managed heap", StringComparison.Ordinal)
         );
     }
 
@@ -151,7 +209,17 @@ public sealed class HeapReportTests
     public async Task Page_HasBarsLargestFirst_AndKeepsNamesAsText()
     {
         const string Markup = "</template><b>\"x\"\e";
-        _heap.Service(Markup, ("_bytes", _heap.Buffer(56 * MB)));
+        _heap.Service(
+            Markup,
+            (
+                "_bytes",
+                _heap.List([
+                    .. Enumerable
+                        .Range(0, 2)
+                        .Select(_ => _heap.Object($"{Markup}Item", ("Data", _heap.Buffer(28 * MB)))),
+                ])
+            )
+        );
         var report = Report();
         await using var browser = await Chromium.LaunchAsync(width: 360);
         var page = await browser.NewPageAsync();
@@ -175,12 +243,11 @@ public sealed class HeapReportTests
         Assert.DoesNotContain('\e', new TextHeapReport(report, hasColors: false).Render());
     }
 
-    private HeapReport Report() =>
+    private static Dictionary<Place, long> CounterOf(long bytes) =>
+        new() { [TestHeap.Field("Shop.Cache", "_bytes")] = bytes };
+
+    private HeapReport Report(long counter = 7_900_000) =>
         s_join.Value(
-            new(_heap.ToGraph())
-            {
-                Counters = new Dictionary<Place, long> { [TestHeap.Field("Shop.Cache", "_bytes")] = 7_900_000 },
-                Traces = [new(IsDefault: true, 7_900_000)],
-            }
+            new(_heap.ToGraph()) { Counters = CounterOf(counter), Traces = [new(IsDefault: true, 7_900_000)] }
         );
 }

@@ -15,6 +15,8 @@ public sealed class MeasureErrorTests : IDisposable
         _folder.Write("text.dmp", new string('x', 1000));
         _folder.Write("empty.dmp", "");
         _folder.Write("cut.dmp", "\u007FELF\u0002\u0001");
+        _folder.Write("foreign.json", """{ "name": "package" }""");
+        _folder.Write("cut.json", """{ "version": 1, "liveBytes": 1, "rows": [{ "hol""");
         _folder.Write("good.json", """{ "version": 1, "liveBytes": 1, "rows": [] }""");
     }
 
@@ -33,6 +35,10 @@ public sealed class MeasureErrorTests : IDisposable
     [InlineData("measure ~ --dump ~/empty.dmp", "is no memory dump")]
     [InlineData("measure ~ --dump ~/cut.dmp", "is cut off")]
     [InlineData("measure ~ --dump ~/text.dmp --output ~/./text.dmp", "--output names the dump")]
+    [InlineData("measure ~ --name no-such-program --since ~/missing.json", "Cannot read")]
+    [InlineData("measure ~ --name no-such-program --since ~/foreign.json", "foreign.json' is no report")]
+    [InlineData("measure ~ --name no-such-program --since ~/text.dmp", "text.dmp' is no report")]
+    [InlineData("measure ~ --name no-such-program --since ~/cut.json", "cut.json' is cut off")]
     [InlineData("fix ~ --measured ~/missing.json", "Cannot read")]
     [InlineData("fix ~ --measured ~/good.json --measured ~/text.dmp", "text.dmp' is no report")]
     [InlineData("fix ~ --measured ~/good.json --watch", "Choose one")]

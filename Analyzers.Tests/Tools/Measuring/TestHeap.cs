@@ -22,6 +22,16 @@ internal sealed class TestHeap
     public int Library(string @namespace, params int[] targets) =>
         Add(new($"{@namespace}.Class") { Library = Place.InLibrary(@namespace) }, targets);
 
+    /// <summary>An object of a library's class, whose fields have names.</summary>
+    public int InLibrary(string type, params (string Name, int Value)[] fields)
+    {
+        _classes.TryAdd(type, new(type) { Library = Place.InLibrary("Lib") });
+        var node = Add(_classes[type], []);
+        foreach (var (name, value) in fields)
+            Refer(node, value, new(PlaceKind.LibraryField, "", type, name));
+        return node;
+    }
+
     /// <summary>An object of a class in the assembly App.</summary>
     public int Object(string type, params (string Name, int Value)[] fields)
     {

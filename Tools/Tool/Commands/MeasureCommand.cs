@@ -31,13 +31,28 @@ internal sealed class MeasureCommand : Command, IHasHelp
         Description = "Read a dump that has the heap.",
         HelpName = "FILE",
     };
+    private readonly Option<string> _since = new("--since")
+    {
+        Description = "Show the growth since an earlier report in JSON, and sort by it.",
+        HelpName = "FILE",
+    };
 
     public MeasureCommand(Terminal terminal)
         : base("measure", "Shows which fields keep the live heap of a running program, and whether they are counted.")
     {
         _terminal = terminal;
         Array.ForEach<Option>(
-            [_processId, _name, _dump, _format, _output, _settings.LibraryCaches, _settings.Annotations, _sourceRoot],
+            [
+                _processId,
+                _name,
+                _dump,
+                _since,
+                _format,
+                _output,
+                _settings.LibraryCaches,
+                _settings.Annotations,
+                _sourceRoot,
+            ],
             Add
         );
         _load = new(this, selectsProjects: true);
@@ -52,7 +67,11 @@ internal sealed class MeasureCommand : Command, IHasHelp
     }
 
     public string[] Examples =>
-        ["memtrace measure --name MyServer --format json --output heap.json", "memtrace measure --dump server.dmp"];
+        [
+            "memtrace measure --name MyServer --format json --output heap.json",
+            "memtrace measure --name MyServer --since heap.json",
+            "memtrace measure --dump server.dmp",
+        ];
 
     public (string Success, string? Findings, string NotChecked) ExitCodes =>
         (
@@ -63,29 +82,59 @@ internal sealed class MeasureCommand : Command, IHasHelp
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var (format, file) = (_format.Read(parsed), parsed.GetValue(_output));
+        var (format, file) = (FormatOf(parsed), parsed.GetValue(_output));
         var (settings, sourceRoot) = (_settings.Read(parsed), _sourceRoot.Read(parsed));
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
 
         // A wrong argument must not cost the program a pause.
-        var path = InputFile.FindSolutionOrProject(_load.PathOf(parsed));
+        var path = HasSource(parsed) ? InputFile.FindSolutionOrProject(_load.PathOf(parsed)) : null;
+        var earlier = parsed.GetValue(_since) is { } since ? JsonHeapReport.Read(since) : null;
         if (file is not null)
             PrepareOutput(file, parsed.GetValue(_dump));
 
         using var snapshot = await SnapshotAsync(parsed);
-        using var solution = await LoadedSolution.OpenAsync(path, options);
-        var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
-        _terminal.ShowProgress("Following cached bytes");
-        var name = Path.GetFileNameWithoutExtension(solution.File.Path);
-        var map = MapBuilder.Build(compiled, name, sourceRoot ?? solution.File.Folder, out var found);
-        var report = Measurement.Of(snapshot, map, found, _terminal);
+        var (report, isComplete) = path is null
+            ? (Measurement.WithoutSource(snapshot, _terminal), true)
+            : await WithSourceAsync(path);
+        if (earlier is not null)
+            report = Growth.Since(earlier, report);
         _terminal.HideProgress();
 
         _terminal.Output.Write(Render(report, file is null ? format : Format.Text, _terminal.HasColors));
         if (file is not null)
             OutputFile.Write(file, Render(report, format, hasColors: false));
-        return map.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
+        return isComplete ? ExitCode.Success : ExitCode.NotChecked;
+
+        async Task<(HeapReport, bool IsComplete)> WithSourceAsync(string source)
+        {
+            using var solution = await LoadedSolution.OpenAsync(source, options);
+            var compiled = await CompiledSolution.OfAsync(solution, settings, _terminal, allFrameworks: false);
+            _terminal.ShowProgress("Following cached bytes");
+            var name = Path.GetFileNameWithoutExtension(solution.File.Path);
+            var map = MapBuilder.Build(compiled, name, sourceRoot ?? solution.File.Folder, out var found);
+            return (Measurement.Of(snapshot, map, found, _terminal), map.IsComplete);
+        }
     }
+
+    /// <summary>A path that does not exist is a mistake, and is left for the search to report.</summary>
+    private bool HasSource(ParseResult parsed) =>
+        _load.PathOf(parsed) is var path
+        && (
+            !Directory.Exists(path)
+            || InputFile
+                .Read(path, Directory.GetFiles)
+                .Any(file => InputFile.IsSolution(file) || InputFile.IsProject(file))
+        );
+
+    private Format FormatOf(ParseResult parsed) =>
+        parsed.GetResult(_format) is { Implicit: false }
+            ? _format.Read(parsed)
+            : Path.GetExtension(parsed.GetValue(_output))?.ToLowerInvariant() switch
+            {
+                ".json" => Format.Json,
+                ".html" => Format.Html,
+                _ => Format.Text,
+            };
 
     private static void PrepareOutput(string file, string? dump)
     {

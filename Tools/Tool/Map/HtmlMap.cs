@@ -30,7 +30,7 @@ internal sealed class HtmlMap(MemoryMap map)
             <style>{Html.Raw(Resource("map.css"))}</style>
             <main>
               <h1>Memory map of {map.Name}</h1>
-              <p>{map.Summary}</p>
+              <p>{(lead is { IsWholePage: true } ? "" : map.Summary)}</p>
               {Notes()}
               <nav>{states.Select(
                 Filter
@@ -140,4 +140,8 @@ internal sealed class HtmlMap(MemoryMap map)
 
 /// <param name="Markup">A <c>section</c> with the classes that the page's script selects and filters.</param>
 /// <param name="States">Those of its holders.</param>
-internal sealed record PageSection(Html Markup, IEnumerable<MapState> States);
+internal sealed record PageSection(Html Markup, IEnumerable<MapState> States)
+{
+    /// <summary>No source was read, so the map has nothing to sum up.</summary>
+    public bool IsWholePage { get; init; }
+}

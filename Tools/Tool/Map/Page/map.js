@@ -19,7 +19,8 @@ function filter() {
   for (const holder of holders) {
     const cache = holder.closest("section").querySelector("h2");
     const text = `${cache.textContent} ${holder.textContent} ${holder.title}`.toLowerCase();
-    holder.hidden = !text.includes(wanted) || !states.includes(holder.closest(".branch").dataset.state);
+    const state = holder.closest(".branch").dataset.state;
+    holder.hidden = !text.includes(wanted) || (state !== "" && !states.includes(state));
   }
 
   for (const group of all("section, .branch")) {

@@ -17,4 +17,10 @@ internal sealed class Claim(IReadOnlyList<Place> places, ClaimTurn turn)
 
     /// <summary>The same for the other holders of earlier turns.</summary>
     public long SharedBytes { get; set; }
+
+    /// <summary>They add up to <see cref="Bytes"/>.</summary>
+    public List<TypeTotal> Types { get; } = [];
+
+    /// <summary>To where most of its bytes gather. Null if it only shares bytes.</summary>
+    public HeapPath? Path { get; set; }
 }

@@ -5,7 +5,8 @@ namespace MemTrace.Tool.Measuring.Claims;
 /// <summary>Gives each live object to exactly one claim, so that the claims add up to the live heap.</summary>
 /// <remarks>
 /// Holders claim in turns, and a claim stops at other holders. What several holders of one turn reach is a joint claim, so their
-/// order changes nothing. An object that no holder reaches goes with the shortest path from a root.
+/// order changes nothing. An object that no holder reaches goes with its path from a root: to the last holder or variable
+/// on it, else to the pile that it is in, else to a library.
 /// </remarks>
 internal sealed class HeapClaims
 {
@@ -14,12 +15,14 @@ internal sealed class HeapClaims
     private readonly HeapHolders _holders;
     private readonly Claim?[] _claimOf;
 
-    /// <summary>For each object, the last holder's place whose walk has seen it.</summary>
+    /// <summary>For each object, the number of the last walk that has seen it.</summary>
     private readonly int[] _seenBy;
 
     private readonly Claim[] _ofPlaces;
     private readonly Dictionary<Place, Claim> _ofLibraries = [];
     private readonly List<Claim> _joint = [];
+    private readonly List<Claim> _ofCaches = [];
+    private int _walks;
 
     private HeapClaims(HeapGraph graph, Func<Place, PlaceRole> roleOf)
     {
@@ -36,23 +39,37 @@ internal sealed class HeapClaims
 
     private List<Claim> Run()
     {
-        foreach (var (place, values) in _holders.Values.OrderBy(holder => _roles[holder.Key].Turn))
-            Walk(place, values);
-        ClaimTheRest();
+        foreach (var (place, values) in _holders.All.OrderBy(holder => _roles[holder.Place].Turn))
+            Walk(NewClaimFor(place), values);
+        var paths = new RootTree(_graph, IsDetour);
+        _claimOf[HeapGraph.Roots] = OfLibraries;
+        foreach (var node in paths.Order)
+            _claimOf[node] ??= ClaimBehind(paths.ParentOf(node), paths.ReferenceTo(node));
+        DivideUnheld(paths);
         for (var node = 0; node < _graph.Count; node++)
             _claimOf[node]!.Bytes += _graph.SizeOf(node);
+        ClaimContents.Describe(new(_graph, paths, _claimOf));
         return
         [
             .. _ofPlaces
+                .Concat(_ofCaches)
                 .Concat(_joint)
                 .Concat(_ofLibraries.Values)
                 .Where(claim => claim.Bytes + claim.CachedBytes + claim.SharedBytes > 0),
         ];
     }
 
-    private void Walk(int place, List<int> values)
+    private Claim NewClaimFor(int place)
     {
-        var claim = _ofPlaces[place];
+        if (_graph.Places[place].Kind != PlaceKind.LibraryCache)
+            return _ofPlaces[place];
+        _ofCaches.Add(new([_graph.Places[place]], _roles[place].Turn));
+        return _ofCaches[^1];
+    }
+
+    private void Walk(Claim claim, List<int> values)
+    {
+        var walk = ++_walks;
         Dictionary<Claim, Claim> jointWith = [];
         Stack<int> pending = [];
         foreach (
@@ -71,9 +88,9 @@ internal sealed class HeapClaims
 
         void Visit(int node)
         {
-            if (_seenBy[node] != place)
+            if (_seenBy[node] != walk)
                 pending.Push(node);
-            _seenBy[node] = place;
+            _seenBy[node] = walk;
         }
     }
 
@@ -99,42 +116,53 @@ internal sealed class HeapClaims
         }
     }
 
-    private void ClaimTheRest()
+    /// <summary>A path should enter a claim by its holder, and reach the value of a program's field by that field.</summary>
+    private bool IsDetour(int owner, Reference reference)
     {
-        var isSeen = new bool[_graph.Count];
-        Queue<int> pending = new([HeapGraph.Roots]);
-        _claimOf[HeapGraph.Roots] = OfLibraries;
-        while (pending.TryDequeue(out var owner))
+        var (place, isBoundary) = (_graph.Places[reference.Place], _holders.IsBoundary(owner, reference));
+        if (_claimOf[reference.Target] is not { } claim)
+            return _holders.IsInField(reference.Target) && !(isBoundary && place.IsField);
+        if (isBoundary)
+            return !claim.Places.Contains(place);
+        var entersJointClaim = claim.Places.Count > 1 && _claimOf[owner]?.Turn == claim.Turn;
+        return _claimOf[owner] != claim && !entersJointClaim;
+    }
+
+    /// <summary>The last holder on the path, else its last variable. <see cref="OfLibraries"/> if it has neither.</summary>
+    private Claim ClaimBehind(int owner, Reference reference)
+    {
+        var (above, place) = (_claimOf[owner]!, _graph.Places[reference.Place]);
+        var isLibraryObject = _holders.IsStop(reference.Target) && !_graph.TypeOf(reference.Target).IsOwn;
+        var isBoundary = _holders.IsBoundary(owner, reference);
+        if (isLibraryObject || (isBoundary && place.IsOfLibrary))
+            return OfLibraries;
+
+        var isOnlyInVariable = above.Places[0].Kind == PlaceKind.Local && !_graph.TypeOf(owner).IsOwn;
+        var namesPlace = isBoundary || owner == HeapGraph.Roots || isOnlyInVariable;
+        return namesPlace && !place.IsOfLibrary ? _ofPlaces[reference.Place] : above;
+    }
+
+    /// <summary>Moves the objects of <see cref="OfLibraries"/> to their piles, and the others to their namespaces.</summary>
+    private void DivideUnheld(RootTree paths)
+    {
+        var piles = UnheldPiles.Find(new(_graph, paths, _claimOf), OfLibraries);
+        var isUnheld = Array.ConvertAll(_claimOf, claim => claim == OfLibraries);
+        foreach (var node in paths.Order.Where(node => isUnheld[node]))
         {
-            foreach (var reference in _graph.ReferencesOf(owner))
-            {
-                if (isSeen[reference.Target])
-                    continue;
-                isSeen[reference.Target] = true;
-                pending.Enqueue(reference.Target);
-                _claimOf[reference.Target] ??= InLibraryOf(reference.Target, ClaimBehind(owner, reference));
-            }
+            var parent = paths.ParentOf(node);
+            _claimOf[node] = piles.TryGetValue(node, out var place)
+                ? _ofPlaces[place]
+                : InLibraryOf(node, isUnheld[parent] ? _claimOf[parent]! : OfLibraries);
         }
     }
 
-    /// <summary>The first field on the path, else its last variable, else the libraries.</summary>
-    private Claim ClaimBehind(int owner, Reference reference)
-    {
-        var above = _claimOf[owner]!;
-        var kind = above.Places[0].Kind;
-        var isLibraryObject = _holders.IsStop(reference.Target) && !_graph.TypeOf(reference.Target).IsOwn;
-        if (isLibraryObject && kind != PlaceKind.Library)
-            return OfLibraries;
-
-        var isOnlyInVariable = kind is PlaceKind.Capture or PlaceKind.Local && !_graph.TypeOf(owner).IsOwn;
-        var namesPlace = _holders.IsBoundary(owner, reference) || kind == PlaceKind.Library || isOnlyInVariable;
-        return reference.Place != HeapGraph.NoPlace && namesPlace ? _ofPlaces[reference.Place] : above;
-    }
-
-    /// <summary>Among the libraries, an object starts the claim of its own namespace. So a pool's buffers are named by that pool.</summary>
+    /// <summary>Among the libraries, an object starts the claim of its own namespace. A pile keeps all that is below it.</summary>
     private Claim InLibraryOf(int node, Claim claim)
     {
-        if (claim.Places[0].Kind != PlaceKind.Library || _graph.TypeOf(node).Library is not { } library)
+        if (
+            claim.Places[0] is not { Kind: PlaceKind.Library, Member: "" }
+            || _graph.TypeOf(node).Library is not { } library
+        )
             return claim;
         if (!_ofLibraries.TryGetValue(library, out var own))
             _ofLibraries[library] = own = new([library], claim.Turn);

@@ -5,16 +5,28 @@ namespace MemTrace.Tool.Measuring.Claims;
 /// <summary>Finds the references at which claims start, and the objects at which they stop.</summary>
 internal sealed class HeapHolders
 {
+    /// <summary>More caches of one class are data of the program, and share one claim.</summary>
+    private const int MaxSeparateCaches = 64;
+
     private readonly HeapGraph _graph;
     private readonly bool[] _isService;
     private readonly bool[] _isStop;
+    private readonly bool[] _isInField;
+
+    /// <summary>For each place, whether it can be a holder or end a claim at all.</summary>
+    private readonly bool[] _canBeBoundary;
 
     /// <summary>For each place, whether it ends a claim whatever object has it.</summary>
     private readonly bool[] _isBoundary;
 
+    /// <summary>The owner is <see cref="HeapGraph.Roots"/> for all but a library's cache.</summary>
+    private readonly SortedDictionary<(int Place, int Owner), List<int>> _values = [];
+
     public HeapHolders(HeapGraph graph, IReadOnlyList<PlaceRole> roles)
     {
         (_graph, _isService, _isStop) = (graph, new bool[graph.Count], new bool[graph.Count]);
+        _isInField = new bool[graph.Count];
+        _canBeBoundary = [.. graph.Places.Select((place, number) => number != HeapGraph.NoPlace && !place.IsOnlyStep)];
         _isBoundary =
         [
             .. graph.Places.Select(
@@ -28,15 +40,27 @@ internal sealed class HeapHolders
         StopAtLibraryObjects(FindValues());
     }
 
-    /// <summary>For each holder's place, the objects that it refers to.</summary>
-    public SortedDictionary<int, List<int>> Values { get; } = [];
+    /// <summary>Each holder's place, and the objects that it refers to. A library's cache comes once for each of its objects.</summary>
+    public IEnumerable<(int Place, List<int> Values)> All =>
+        from holder in _values
+        group holder.Value by holder.Key.Place into owners
+        from values in owners.Count() <= MaxSeparateCaches
+            ? owners.ToList()
+            :
+            [
+                [.. owners.SelectMany(one => one)],
+            ]
+        select (owners.Key, values);
+
+    /// <summary>Whether the field of a holder refers to an object.</summary>
+    public bool IsInField(int node) => _isInField[node];
 
     /// <summary>A service, its collection, or an object that the libraries keep alive by themselves, such as a logger.</summary>
     public bool IsStop(int node) => _isStop[node];
 
     /// <summary>Whether a reference belongs to a holder, or leads to code that only waits.</summary>
     public bool IsBoundary(int owner, Reference reference) =>
-        reference.Place != HeapGraph.NoPlace && (_isBoundary[reference.Place] || _isService[owner]);
+        _canBeBoundary[reference.Place] && (_isBoundary[reference.Place] || _isService[owner]);
 
     /// <returns>The collections among the values of fields.</returns>
     private HashSet<int> FindValues()
@@ -48,10 +72,13 @@ internal sealed class HeapHolders
             {
                 if (!IsBoundary(owner, reference) || IsOfLibrary(reference))
                     continue;
-                if (!Values.TryGetValue(reference.Place, out var values))
-                    Values[reference.Place] = values = [];
+                var place = _graph.Places[reference.Place];
+                var holder = (reference.Place, place.Kind == PlaceKind.LibraryCache ? owner : HeapGraph.Roots);
+                if (!_values.TryGetValue(holder, out var values))
+                    _values[holder] = values = [];
+                _isInField[reference.Target] |= place.IsField;
                 values.Add(reference.Target);
-                if (_graph.TypeOf(reference.Target).IsLibraryCollection && _graph.Places[reference.Place].IsField)
+                if (_graph.TypeOf(reference.Target).IsLibraryCollection && place.IsField)
                 {
                     collections.Add(reference.Target);
                     _isStop[reference.Target] |= _isService[owner];
@@ -74,5 +101,5 @@ internal sealed class HeapHolders
             _isStop[node] |= _graph.TypeOf(node).HasReferences;
     }
 
-    private bool IsOfLibrary(Reference reference) => _graph.Places[reference.Place].Kind == PlaceKind.Library;
+    private bool IsOfLibrary(Reference reference) => _graph.Places[reference.Place].IsOfLibrary;
 }

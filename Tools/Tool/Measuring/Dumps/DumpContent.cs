@@ -18,11 +18,20 @@ internal sealed record DumpContent(HeapGraph Graph)
     /// <inheritdoc cref="DumpRoots.HasRunningThread"/>
     public bool HasRunningThread { get; init; }
 
+    /// <summary>The name of the class whose finalizer is running, or null.</summary>
+    public string? RunningFinalizer { get; init; }
+
+    /// <summary>The memory of the collected heap, with its garbage and its free space.</summary>
+    public long CommittedBytes { get; init; }
+
+    /// <summary>The resident size of the process. Null for a given dump.</summary>
+    public long? ProcessBytes { get; init; }
+
     /// <param name="dump">The dump.</param>
-    /// <param name="ownAssemblies">The names of the solution's assemblies.</param>
+    /// <param name="ownAssemblies">The names of the program's assemblies.</param>
     /// <param name="isCounter">Whether a field has <c>[CountsMemory]</c>.</param>
     /// <param name="terminal">Shows the progress.</param>
-    /// <exception cref="BadInputException">The dump is damaged, or is of another program.</exception>
+    /// <exception cref="BadInputException">The dump is damaged or incomplete.</exception>
     public static DumpContent Read(
         Dump dump,
         IReadOnlySet<string> ownAssemblies,
@@ -35,9 +44,6 @@ internal sealed record DumpContent(HeapGraph Graph)
             var memory = new DumpMemory(runtime.DataTarget.DataReader);
             using var names = new TypeNames(memory);
             var places = new DumpPlaces(names, ownAssemblies);
-            if (!runtime.EnumerateModules().Any(places.IsOwn))
-                throw dump.Refusal("has no assembly of this solution. Name the solution that builds the program.");
-
             var layouts = new TypeLayouts(runtime.Heap, memory, names, places, graph);
             var (roots, reader) = (
                 new DumpRoots(runtime, memory, places),
@@ -55,12 +61,18 @@ internal sealed record DumpContent(HeapGraph Graph)
                 },
                 count => terminal.ShowProgress($"Reading objects ({count / 1_000_000} million)")
             );
+            if (names.ModulesWithoutMetadata.FirstOrDefault(places.IsOwn) is { } module)
+                throw dump.Refusal(
+                    $"lacks the metadata of '{TypeNames.AssemblyOf(module)}', so its fields have no names. Take a dump with 'dotnet-dump collect --type Full'."
+                );
             return new DumpContent(graph)
             {
                 Counters = counters.Sums,
                 Traces = traces.Read(),
                 UnreachedBytes = OldObjects.UnreachedBytes(runtime.Heap, memory, layouts, reader.IsLive),
                 HasRunningThread = roots.HasRunningThread,
+                RunningFinalizer = roots.RunningFinalizer is { } type ? names.Of(type) : null,
+                CommittedBytes = runtime.Heap.Segments.Sum(segment => (long)segment.CommittedMemory.Length),
             };
         });
 }

@@ -21,7 +21,7 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
 
     public bool IsOwn(ClrModule module) => ownAssemblies.Contains(TypeNames.AssemblyOf(module));
 
-    /// <summary>The place of the field that has an offset. Null if the reference belongs to whoever has the object.</summary>
+    /// <summary>The place of the field that has an offset. Null if it has no name that tells a user anything.</summary>
     public Place? At(ClrType type, int offset)
     {
         if (FieldAt(type, offset) is not { } field)
@@ -35,12 +35,23 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
             field = variable;
         if (IsOwn(field.ContainingType.Module))
             return Of(field);
-        if (s_libraryCaches.TryGetValue(names.Of(field.ContainingType), out var cache))
+        var owner = names.Of(field.ContainingType);
+        if (s_libraryCaches.TryGetValue(owner, out var cache))
             return new(PlaceKind.LibraryCache, "", cache, "");
 
         // A task or a cancellation token does not hold the data of those who wait for it.
-        return field.Name is "m_continuationObject" or "_registrations" ? Place.Libraries : null;
+        if (field.Name is "m_continuationObject" or "_registrations")
+            return new(PlaceKind.Library, "", owner, field.Name);
+        var isGenerated = CompilerNames.Split(owner).Generated is not null;
+        return isGenerated || LibraryTypes.IsGeneral(owner)
+            ? null
+            : new(PlaceKind.LibraryField, "", owner, field.Name ?? "");
     }
+
+    public Place OfStatic(ClrField field) =>
+        IsOwn(field.ContainingType.Module)
+            ? Of(field) ?? Place.OtherStatics
+            : new(PlaceKind.LibraryStatic, "", names.Of(field.ContainingType), field.Name ?? "");
 
     /// <summary>Null for a field in which the compiler caches a delegate, and for a closure's own object.</summary>
     public Place? Of(ClrField field)

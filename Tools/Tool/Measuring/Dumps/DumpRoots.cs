@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using MemTrace.Tool.Measuring.Graph;
+using Microsoft.CodeAnalysis;
 using Microsoft.Diagnostics.Runtime;
 
 namespace MemTrace.Tool.Measuring.Dumps;
@@ -23,38 +24,60 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
                 .SelectMany(module => module.EnumerateTypesWithStaticFields()),
         ];
 
-    /// <summary>The address of each static reference in the solution, and its field.</summary>
-    public IEnumerable<(ulong Address, Place? Place)> StaticSlots()
+    /// <summary>The class whose finalizer is running, or null. A finalizer calls that of its base class, so the outermost counts.</summary>
+    public ClrType? RunningFinalizer =>
+        _threads
+            .Where(thread => thread.IsFinalizer)
+            .SelectMany(thread => thread.EnumerateStackTrace())
+            .LastOrDefault(frame => frame.Method?.Name == WellKnownMemberNames.DestructorName)
+            ?.Method?.Type;
+
+    /// <summary>The address of each static reference that the dump names, and its field.</summary>
+    public IEnumerable<(ulong Address, Place Place)> StaticSlots()
     {
         var shared =
             from type in TypesWithStatics
             from field in type.StaticFields
             where !field.IsPrimitive
-            select (Address: field.GetAddress(runtime.AppDomains[0]), places.Of(field));
+            select (Address: field.GetAddress(runtime.AppDomains[0]), places.OfStatic(field));
         var ofThreads =
             from type in TypesWithStatics
             from field in type.ThreadStaticFields
             where !field.IsPrimitive
             from thread in _threads
-            select (Address: field.GetAddress(thread), places.Of(field));
-        return shared.Concat(ofThreads).Where(slot => slot.Address != 0);
+            select (Address: field.GetAddress(thread), places.OfStatic(field));
+        var ofLibraries =
+            from module in runtime.EnumerateModules()
+            where !places.IsOwn(module)
+            from type in module.EnumerateTypesWithStaticFields()
+            from field in type.StaticFields
+            where field.IsObjectReference
+            select (Address: field.GetAddress(runtime.AppDomains[0]), places.OfStatic(field));
+        return shared.Concat(ofThreads).Concat(ofLibraries).Where(slot => slot.Address != 0);
     }
 
-    /// <summary>The objects, with a place for those that are in the solution's variables.</summary>
-    public IEnumerable<(ulong Object, Place? Place)> Objects() =>
+    /// <summary>The other objects, each with its root.</summary>
+    public IEnumerable<(ulong Object, Place Place)> Objects() =>
         runtime
             .Heap.EnumerateRoots()
             .Where(root => root is not ClrStackRoot)
-            .Select(root => root.Object.Address)
-            .Concat(_threads.Select(thread => ThreadStatics.ArrayOf(thread, memory)))
-            .Select(address => (address, (Place?)null))
+            .Select(root => (root.Object.Address, PlaceOf(root)))
+            .Concat(_threads.Select(thread => (ThreadStatics.ArrayOf(thread, memory), Place.OtherStatics)))
             .Concat(_threads.SelectMany(LocalsOf))
             .Concat(_threads.Where(IsRunning).SelectMany(PossibleLocalsOf));
+
+    /// <summary>The runtime keeps static fields in arrays on the pinned heap. A program cannot easily put such an array there.</summary>
+    private Place PlaceOf(ClrRoot root) =>
+        root.RootKind == ClrRootKind.FinalizerQueue ? Place.FinalizerQueue
+        : root.Object.Type?.Name == "System.Object[]" && IsPinned(root.Object) ? Place.OtherStatics
+        : Place.Handles;
+
+    private bool IsPinned(ulong address) => runtime.Heap.GetSegmentByAddress(address)?.Kind == GCSegmentKind.Pinned;
 
     private static bool IsRunning(ClrThread thread) => thread.GCMode == GCMode.Cooperative;
 
     /// <summary>A variable of a library's method goes to the nearest caller in the solution.</summary>
-    private IEnumerable<(ulong, Place?)> LocalsOf(ClrThread thread)
+    private IEnumerable<(ulong, Place)> LocalsOf(ClrThread thread)
     {
         var frames = thread
             .EnumerateStackTrace()
@@ -62,11 +85,11 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
             .ToList();
         return from root in thread.EnumerateStackRoots()
             let caller = frames.Find(frame => frame.StackPointer >= (root.StackFrame?.StackPointer ?? 0))
-            select (root.Object.Address, caller is null ? null : places.Of(caller.Method!));
+            select (root.Object.Address, caller is null ? Place.OtherStacks : places.Of(caller.Method!));
     }
 
     /// <summary>A dump stops a thread at any instruction. So each word in its registers and on its stack counts, if it points into an object.</summary>
-    private IEnumerable<(ulong, Place?)> PossibleLocalsOf(ClrThread thread)
+    private IEnumerable<(ulong, Place)> PossibleLocalsOf(ClrThread thread)
     {
         var registers = new byte[Math.Max(AMD64Context.Size, Arm64Context.Size)];
         if (!runtime.DataTarget.DataReader.GetThreadContext(thread.OSThreadId, 0, registers))
@@ -84,6 +107,6 @@ internal sealed class DumpRoots(ClrRuntime runtime, DumpMemory memory, DumpPlace
             where runtime.Heap.GetSegmentByAddress(word) is not null
             let around = runtime.Heap.FindPreviousObjectOnSegment(word + 1)
             where around.IsValid && word < around.Address + around.Size
-            select (around.Address, (Place?)Place.RunningThread);
+            select (around.Address, Place.RunningThread);
     }
 }

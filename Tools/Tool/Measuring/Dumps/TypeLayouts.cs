@@ -9,13 +9,6 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
     /// <summary>A background collection marks an object in the low bits of its pointer to its type.</summary>
     private const ulong MarkBits = 3;
 
-    private static readonly string[] s_collectionPrefixes =
-    [
-        "System.Collections.",
-        "System.Threading.Channels.",
-        "System.Threading.Tasks.Dataflow.",
-    ];
-
     private readonly Dictionary<ulong, TypeLayout?> _ofMethodTables = [];
 
     /// <summary>Null if no object starts there. A gap between objects has the type <see cref="ClrHeap.FreeType"/>.</summary>
@@ -47,28 +40,11 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
             IsOwn = isOwn,
             IsOwnCollection =
                 isOwn && type.EnumerateInterfaces().Any(one => one.Name == "System.Collections.IEnumerable"),
-            IsLibraryCollection = !isOwn && IsLibraryCollection(name),
+            IsLibraryCollection = !isOwn && LibraryTypes.IsCollection(name),
             HasReferences = type.ContainsPointers,
             BaseName = isOwn && type.BaseType is { } parent ? names.Of(parent) : null,
-            Library = isOwn ? null : LibraryOf(name),
+            Library = isOwn ? null : LibraryTypes.LibraryOf(name),
         };
-    }
-
-    private static bool IsLibraryCollection(string name)
-    {
-        var isHelper =
-            name.Contains('+', StringComparison.Ordinal) || name.Contains("Comparer", StringComparison.Ordinal);
-        return name == "System.IO.Pipelines.Pipe"
-            || (!isHelper && s_collectionPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal)));
-    }
-
-    /// <summary>Every library uses strings, delegates and collections, so those name none.</summary>
-    private static Place? LibraryOf(string name)
-    {
-        var @namespace = name[..Math.Max(0, name.Split('+')[0].LastIndexOf('.'))];
-        return @namespace is "" or "System" || @namespace.StartsWith("System.Collections", StringComparison.Ordinal)
-            ? null
-            : Place.InLibrary(@namespace);
     }
 
     /// <summary>The collector's description lists only references that are set. So it gets an object, or an array of one, that has all set.</summary>

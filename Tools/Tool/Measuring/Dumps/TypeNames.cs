@@ -10,6 +10,9 @@ internal sealed class TypeNames(DumpMemory memory) : IDisposable
 {
     private readonly Dictionary<ulong, MetadataReaderProvider?> _ofModules = [];
 
+    /// <summary>Those of which a name was needed. The names of their types and fields are wrong or empty.</summary>
+    public List<ClrModule> ModulesWithoutMetadata { get; } = [];
+
     public static string AssemblyOf(ClrModule module) => Path.GetFileNameWithoutExtension(module.Name) ?? "";
 
     /// <summary>Such as <c>Shop.Outer`1+Inner</c>.</summary>
@@ -40,7 +43,12 @@ internal sealed class TypeNames(DumpMemory memory) : IDisposable
     private MetadataReader? MetadataOf(ClrModule module)
     {
         if (!_ofModules.TryGetValue(module.Address, out var provider))
+        {
             _ofModules[module.Address] = provider = Load(module);
+            if (provider is null && !module.IsDynamic)
+                ModulesWithoutMetadata.Add(module);
+        }
+
         return provider?.GetMetadataReader();
     }
 

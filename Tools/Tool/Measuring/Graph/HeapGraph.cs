@@ -6,7 +6,7 @@ internal sealed class HeapGraph
     /// <summary>The object that refers to all roots. It has no size.</summary>
     public const int Roots = 0;
 
-    /// <summary>The place of a reference that is no field of the solution, such as an array's element or a library's root.</summary>
+    /// <summary>The place of a reference that has no name, such as an array's element.</summary>
     public const int NoPlace = 0;
 
     // Most objects share their type and size with many others, so each has only the number of that pair.

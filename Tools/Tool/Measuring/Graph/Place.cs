@@ -13,9 +13,33 @@ internal sealed record Place(PlaceKind Kind, string Assembly, string Type, strin
     /// <summary>A running thread has no exact roots, so its method is not known either.</summary>
     public static Place RunningThread { get; } = new(PlaceKind.Local, "", "", "");
 
+    public static Place FinalizerQueue { get; } = Root("finalizer queue");
+
+    public static Place Handles { get; } = Root("GC handles");
+
+    /// <summary>Those that a dump does not name, such as the static fields of generic classes.</summary>
+    public static Place OtherStatics { get; } = Root("static fields");
+
+    /// <summary>The stacks of threads that run no method of the program.</summary>
+    public static Place OtherStacks { get; } = Root("stacks of libraries");
+
+    /// <summary>It only names a step of a path. Its objects belong to whoever has the owner.</summary>
+    public bool IsOnlyStep => Kind is PlaceKind.LibraryField or PlaceKind.LibraryStatic or PlaceKind.Root;
+
+    public bool IsOfLibrary => IsOnlyStep || Kind == PlaceKind.Library;
+
+    /// <summary>What a path that starts here starts at.</summary>
+    public RootKind RootKind =>
+        Kind is PlaceKind.Static or PlaceKind.LibraryStatic || this == OtherStatics ? RootKind.Static
+        : Kind == PlaceKind.Local || this == OtherStacks ? RootKind.Stack
+        : this == FinalizerQueue ? RootKind.Finalizer
+        : RootKind.Handle;
+
     public bool IsField => Kind is PlaceKind.Field or PlaceKind.Static;
 
     public static Place InLibrary(string @namespace) => new(PlaceKind.Library, "", @namespace, "");
+
+    private static Place Root(string name) => new(PlaceKind.Root, "", "", name);
 }
 
 internal enum PlaceKind
@@ -40,4 +64,13 @@ internal enum PlaceKind
 
     /// <summary>A library's own reference, which no claim follows. One leads from a task to the code that waits for it.</summary>
     Library,
+
+    /// <summary>Any other instance field of a library's class. Collections and delegates have none, since every library uses them.</summary>
+    LibraryField,
+
+    /// <summary>A static field of a library's class.</summary>
+    LibraryStatic,
+
+    /// <summary>A root that is no field and no variable of the program.</summary>
+    Root,
 }

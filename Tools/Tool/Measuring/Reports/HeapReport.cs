@@ -1,4 +1,6 @@
+using System.Globalization;
 using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring.Claims;
 using MemTrace.Tool.Measuring.Dumps;
 using MemTrace.Tool.Measuring.Graph;
 using MemTrace.Tool.Measuring.Source;
@@ -8,7 +10,7 @@ namespace MemTrace.Tool.Measuring.Reports;
 
 /// <summary>Who keeps the live heap of one snapshot. No string in it is escaped.</summary>
 /// <param name="Map">The map of the solution.</param>
-/// <param name="Rows">The largest first. They add up to the live heap.</param>
+/// <param name="Rows">The largest first, or those that have grown most. They add up to the live heap.</param>
 internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
 {
     public const string SmallWarningsTitle = "Warnings that hold less than 1% of the live heap in this snapshot";
@@ -16,6 +18,22 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
     private const int RowsOnScreen = 20;
 
     public long LiveBytes { get; } = Rows.Sum(row => row.Bytes);
+
+    /// <summary>Without the source, the map is empty and no row has a state.</summary>
+    public bool HasSource { get; init; } = true;
+
+    /// <inheritdoc cref="DumpContent.ProcessBytes"/>
+    public long? ProcessBytes { get; init; }
+
+    /// <summary>Of the live heap since an earlier report. Null without one.</summary>
+    public long? Growth { get; init; }
+
+    /// <summary>The bytes of the earlier report's rows that this one lacks.</summary>
+    public long GoneBytes { get; init; }
+
+    public IReadOnlyList<string> Remarks { get; init; } = [];
+
+    public IReadOnlyList<WrongCounter> WrongCounters { get; init; } = [];
 
     public IReadOnlyList<TraceTotal> Traces { get; init; } = [];
 
@@ -32,7 +50,10 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
     public IReadOnlyList<HeapRow> ShownRows =>
         [
             .. Rows.Where(
-                (row, index) => (row.Bytes + row.CachedBytes) * (index < RowsOnScreen ? 1000 : 100) >= LiveBytes
+                (row, index) =>
+                    Math.Max(row.Bytes + row.CachedBytes, Math.Abs(row.Growth ?? 0))
+                        * (index < RowsOnScreen ? 1000 : 100)
+                    >= LiveBytes
             ),
         ];
 
@@ -57,6 +78,30 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
                 ),
         };
 
+    /// <summary>The size of the process and the growth of the heap, where they are known.</summary>
+    public IEnumerable<string> Totals
+    {
+        get
+        {
+            if (ProcessBytes is { } process)
+                yield return $"The process has {Megabytes.Of(process)} MB in RAM.";
+            if (Growth is { } growth)
+                yield return $"The live heap has changed by {Megabytes.Signed(growth)} MB since the earlier report.";
+            if (Megabytes.Of(GoneBytes) is not "0.0" and var gone)
+                yield return $"Rows that are gone had {gone} MB. Those bytes were freed, or are now in other rows.";
+        }
+    }
+
+    /// <summary>Such as <c>counter: 8.4</c> or <c>counter: 0.0, too low</c>. Empty if the row has none.</summary>
+    public string CounterTextOf(HeapRow row) =>
+        row.Counters.Any() ? $"counter: {string.Join(", ", row.Counters.Select(TextOf))}" : "";
+
+    /// <summary>Null if the counter is near the bytes of its fields.</summary>
+    public WrongCounter? FaultOf(CounterValue counter) => WrongCounters.FirstOrDefault(one => one.Counter == counter);
+
+    private string TextOf(CounterValue counter) =>
+        Megabytes.Of(counter.Bytes) + (FaultOf(counter) is { } fault ? $", {fault.Verdict}" : "");
+
     private static string AmountOf(TraceTotal trace) =>
         trace.Bytes is { } bytes ? Megabytes.Of(bytes) : "an amount that this version of the tool cannot read";
 }
@@ -67,6 +112,16 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
 internal sealed record HeapRow(IReadOnlyList<SourceHolder> Holders, long Bytes, long CachedBytes)
 {
     private const int MaxNames = 3;
+    private const int MaxTypesInLine = 4;
+
+    /// <summary>To where most of its bytes gather. Null for the libraries' common row, and for a row that only shares bytes.</summary>
+    public RowPath? Path { get; init; }
+
+    /// <inheritdoc cref="RowTypes.Of"/>
+    public IReadOnlyList<TypeTotal> Types { get; init; } = [];
+
+    /// <summary>Of <see cref="Bytes"/> since an earlier report. Null without one.</summary>
+    public long? Growth { get; init; }
 
     public MapState State => Holders[0].State;
 
@@ -79,7 +134,18 @@ internal sealed record HeapRow(IReadOnlyList<SourceHolder> Holders, long Bytes, 
 
     public IEnumerable<CounterValue> Counters => Holders.SelectMany(holder => holder.Counters).Distinct();
 
-    /// <summary>Such as <c>counter: 8.4</c>. Empty if it has none.</summary>
-    public string CounterText =>
-        Counters.Any() ? $"counter: {string.Join(", ", Counters.Select(counter => Megabytes.Of(counter.Bytes)))}" : "";
+    /// <summary>Such as <c>800 Context; 40,000 Byte[] (21.1 MB)</c>. It has the largest type, and others with a twentieth of the row.</summary>
+    public string TypesText
+    {
+        get
+        {
+            var telling = Types.Where(type => Math.Max(type.Bytes, type.KeptBytes) * 20 >= Bytes);
+            var shown = telling.Take(MaxTypesInLine - 1).Union([Types.MaxBy(type => type.Bytes)]);
+            return string.Join("; ", shown.OfType<TypeTotal>().Select(TextOf));
+        }
+    }
+
+    private static string TextOf(TypeTotal type) =>
+        string.Create(CultureInfo.InvariantCulture, $"{type.Count:N0} {PlaceNames.ShortTypeName(type.Name)}")
+        + (Megabytes.Of(type.Bytes) is not "0.0" and var amount ? $" ({amount} MB)" : "");
 }

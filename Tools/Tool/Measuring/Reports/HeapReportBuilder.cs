@@ -12,6 +12,9 @@ internal static class HeapReportBuilder
     /// <summary>A library with less of the live heap has no row of its own.</summary>
     private const double LibraryShare = 0.05;
 
+    /// <summary>The same for one object of a library's cache.</summary>
+    private const double CacheShare = 0.01;
+
     /// <summary>See <see cref="HeapReport.SmallWarningsTitle"/>.</summary>
     private const double WarningShare = 0.01;
 
@@ -26,22 +29,9 @@ internal static class HeapReportBuilder
     )
     {
         var live = content.Graph.LiveBytes;
-        var isSmallLibrary = claims.ToLookup(claim =>
-            claim.Places[0] is { Kind: PlaceKind.Library } library
-            && (library == Place.Libraries || claim.Bytes < live * LibraryShare)
-        );
-        var rows = isSmallLibrary[false]
-            .Select(claim => new HeapRow(
-                [
-                    .. claim
-                        .Places.Select(holderAt)
-                        .OrderBy(one => one.State.Rank)
-                        .ThenBy(one => one.FullName, StringComparer.Ordinal),
-                ],
-                claim.Bytes,
-                claim.CachedBytes
-            ))
-            .Append(new([holderAt(Place.Libraries)], isSmallLibrary[true].Sum(claim => claim.Bytes), 0))
+        var rows = claims
+            .GroupBy(claim => SharedRowOf(claim, live) ?? (object)claim)
+            .Select(same => RowOf(same.Key is Place shared ? [shared] : same.First().Places, [.. same], holderAt))
             .Where(row => row.Bytes + row.CachedBytes > 0)
             .OrderByDescending(row => row.Bytes)
             .ThenBy(row => row.Name, StringComparer.Ordinal);
@@ -51,8 +41,42 @@ internal static class HeapReportBuilder
             Objects = ClassSizes.OfFields(content.Graph),
             SmallWarnings = [.. SmallWarnings(claims, holderAt, map, limit: live * WarningShare)],
             Doubt = DoubtAbout(content),
+            ProcessBytes = content.ProcessBytes,
+            Remarks = [.. HeapRemarks.About(content)],
+            WrongCounters = [.. WrongCounter.Among(claims, holderAt)],
         };
     }
+
+    /// <summary>Small libraries share one row, and so do the small caches of one class. Null for a claim with its own row.</summary>
+    private static Place? SharedRowOf(Claim claim, long live) =>
+        claim.Places switch
+        {
+            [{ Kind: PlaceKind.Library, Member: "" } library]
+                when library == Place.Libraries || claim.Bytes < live * LibraryShare => Place.Libraries,
+            [{ Kind: PlaceKind.LibraryCache } cache, ..]
+                when claim.Bytes < live * CacheShare && claim.Places.All(place => place == cache) => cache,
+            _ => null,
+        };
+
+    private static HeapRow RowOf(IReadOnlyList<Place> places, List<Claim> claims, Func<Place, SourceHolder> holderAt) =>
+        new(
+            [
+                .. places
+                    .Select(holderAt)
+                    .OrderBy(one => one.State.Rank)
+                    .ThenBy(one => one.FullName, StringComparer.Ordinal),
+            ],
+            claims.Sum(claim => claim.Bytes),
+            claims.Sum(claim => claim.CachedBytes)
+        )
+        {
+            // What is left for the libraries is spread over many paths.
+            Path =
+                places[0] != Place.Libraries && claims.MaxBy(claim => claim.Bytes)!.Path is { } path
+                    ? RowPath.Of(path)
+                    : null,
+            Types = RowTypes.Of(claims),
+        };
 
     /// <summary>A holder keeps all that it reaches, whichever row has those bytes.</summary>
     private static IEnumerable<MapHolder> SmallWarnings(

@@ -1,5 +1,6 @@
 using System.Globalization;
 using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring.Claims;
 using MemTrace.Tool.Measuring.Source;
 
 namespace MemTrace.Tool.Measuring.Reports;
@@ -15,6 +16,9 @@ internal sealed class HtmlHeapReport(HeapReport report)
         Html section = $"""
             <section class="heap">
               <h2>{Megabytes.Of(report.LiveBytes)} MB {report.TraceSummary}</h2>
+              <p>{string.Join(" ", report.Totals)}</p>
+              {report.WrongCounters.Select(counter => Html.Of($"""<p class="note fault">{counter.Text}</p>"""))}
+              {report.Remarks.Select(remark => Html.Of($"""<p class="note">{remark}</p>"""))}
               {(report.Doubt is { } doubt ? Html.Of($"""<p class="note">{doubt}</p>""") : null)}
               {report.ShownRows.Select(Row)}
               {(
@@ -25,24 +29,58 @@ internal sealed class HtmlHeapReport(HeapReport report)
               {(report.SmallWarnings.Count > 0 ? SmallWarnings() : null)}
             </section>
             """;
-        return _page.Render(new(section, report.ShownRows.Select(row => row.State)));
+        return _page.Render(
+            new(section, report.HasSource ? report.ShownRows.Select(row => row.State) : [])
+            {
+                IsWholePage = !report.HasSource,
+            }
+        );
     }
 
     private Html Row(HeapRow row)
     {
-        string[] remarks = [row.CachedText is "" ? "" : $"+{row.CachedText} MB in a cache", row.CounterText];
+        string[] remarks = [row.CachedText is "" ? "" : $"+{row.CachedText} MB in a cache", report.CounterTextOf(row)];
+        var state = report.HasSource ? row.State.Name : "";
+        var position = row.Holders[0].Declaration is { } place ? report.Map.PositionOf(place) : "";
+        var growth = row.Growth is { } bytes ? $"{Megabytes.Signed(bytes)} MB" : "";
         return $"""
-            <div class="branch" data-state="{row.State.Name}" style="--state: {row.State.Color}"><div class="holders">
-              <button title="{report.Map.PositionOf(row.Holders[0].Declaration)}">
+            <div class="branch" data-state="{state}" style="--state: {row.State.Color}"><div class="holders">
+              <button title="{position}">
                 <strong>{Megabytes.Of(row.Bytes)} MB</strong>
                 <span>{HtmlMap.Name(row.Name)} <small>{string.Join(", ", remarks.Except([""]))}</small></span>
-                <span class="state">{row.State.Name}</span>
+                <span><span class="growth">{growth}</span> <span class="state">{state}</span></span>
+                <small class="share">{Share(row.Bytes)}</small>
                 <span class="bar">{Bar(row.Bytes)}{Bar(row.CachedBytes)}</span>
+                <small class="types">{row.TypesText}</small>
               </button>
-              <template>{row.Holders.Select(Details)}</template>
+              <template>{row.Holders.Select(Details)}{PathOf(row)}{TypesOf(row)}</template>
             </div></div>
             """;
     }
+
+    private static Html Advice(MapState state) =>
+        $"<p>{state.Meaning}</p><p><strong>Next:</strong> {state.NextStep}</p>";
+
+    private static Html? PathOf(HeapRow row) =>
+        row.Path is { } path
+            ? Html.Of($"""<h2>Path</h2><ul class="path">{path.Steps.Prepend(path.Root).Select(Step)}</ul>""")
+            : null;
+
+    private static Html Step(string name) => $"<li>{HtmlMap.Name(name)}</li>";
+
+    private static Html? TypesOf(HeapRow row) =>
+        row.Types.Count > 0
+            ? Html.Of($"<h2>Types</h2><table><tr><th>Type<th>Objects<th>MB{row.Types.Select(TypeRow)}</table>")
+            : null;
+
+    private static Html TypeRow(TypeTotal type)
+    {
+        var count = type.Count.ToString("N0", CultureInfo.InvariantCulture);
+        return $"<tr><td>{HtmlMap.Name(PlaceNames.TypeName(type.Name))}<td>{count}<td>{Megabytes.Of(type.Bytes)}";
+    }
+
+    private string Share(long bytes) =>
+        string.Create(CultureInfo.InvariantCulture, $"{100.0 * bytes / Math.Max(1, report.LiveBytes):F1}%");
 
     private Html Bar(long bytes) =>
         $"""<span style="width: {(100.0 * bytes / _longestBar).ToString("F2", CultureInfo.InvariantCulture)}%"></span>""";
@@ -52,8 +90,7 @@ internal sealed class HtmlHeapReport(HeapReport report)
             <h2>{HtmlMap.Name(holder.FullName)}</h2>{(
                 holder.Declaration is { } place ? Html.Of($"<small>{report.Map.PositionOf(place)}</small>") : null
             )}
-            <p>{holder.State.Meaning}</p>
-            <p><strong>Next:</strong> {holder.State.NextStep}</p>
+            {(report.HasSource ? Advice(holder.State) : null)}
             {holder.OnMap.SelectMany(_page.StoresOf)}
             """;
 

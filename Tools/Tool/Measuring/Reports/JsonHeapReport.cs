@@ -1,7 +1,9 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Measuring.Graph;
+using MemTrace.Tool.Measuring.Source;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 
@@ -32,12 +34,19 @@ internal static class JsonHeapReport
                 .. report.SmallWarnings.Select(holder => new StoredWarning(holder.Name, PositionOf(holder.Place))),
             ],
             Doubt = report.Doubt,
-            Notes = report.Map.Notes,
+            Notes = [.. report.Map.Notes, .. report.Remarks, .. report.WrongCounters.Select(counter => counter.Text)],
+            ProcessBytes = report.ProcessBytes,
+            GrowthBytes = report.Growth,
         };
         return JsonSerializer.Serialize(stored, s_options) + "\n";
 
         StoredRow Row(HeapRow row) =>
-            new([.. row.Holders.Select(holder => holder.FullName)], row.Bytes, row.CachedBytes, row.State.Name)
+            new(
+                [.. row.Holders.Select(holder => holder.FullName)],
+                row.Bytes,
+                row.CachedBytes,
+                report.HasSource ? row.State.Name : null
+            )
             {
                 Details =
                 [
@@ -50,8 +59,21 @@ internal static class JsonHeapReport
                     )),
                 ],
                 Counters = row.Counters.Any()
-                    ? [.. row.Counters.Select(one => new StoredCounter(one.Name, one.Bytes))]
+                    ?
+                    [
+                        .. row.Counters.Select(one => new StoredCounter(
+                            one.Name,
+                            one.Bytes,
+                            report.FaultOf(one)?.Verdict
+                        )),
+                    ]
                     : null,
+                GrowthBytes = row.Growth,
+                Path = row.Path,
+                Types =
+                [
+                    .. row.Types.Select(type => new StoredType(PlaceNames.TypeName(type.Name), type.Count, type.Bytes)),
+                ],
             };
 
         string? PositionOf(SourceRange? place) => place?.PositionFrom(report.Map.Folder);
@@ -60,9 +82,10 @@ internal static class JsonHeapReport
     /// <exception cref="BadInputException">The file is no such report.</exception>
     public static StoredReport Read(string path)
     {
+        var text = InputFile.Read(path);
         try
         {
-            using var json = JsonDocument.Parse(InputFile.Read(path));
+            using var json = JsonDocument.Parse(text);
 
             // A later version may have other properties, so its number comes first.
             if (json.Deserialize<StoredHeader>(s_options) is { Version: not Version and var other })
@@ -73,11 +96,29 @@ internal static class JsonHeapReport
                 ? report
                 : throw new JsonException("It needs a positive 'liveBytes', and rows with 'holders' and 'bytes'.");
         }
+        catch (JsonException) when (IsCutOff(text))
+        {
+            throw new BadInputException(Words.Printable($"'{path}' is cut off: its JSON does not end."));
+        }
         catch (JsonException failure)
         {
             throw new BadInputException(
                 Words.Printable($"'{path}' is no report of 'memtrace measure --format json'. {failure.Message}")
             );
+        }
+    }
+
+    /// <summary>It is the start of a JSON object, without its end.</summary>
+    private static bool IsCutOff(string text)
+    {
+        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(text), isFinalBlock: false, state: default);
+        try
+        {
+            return reader.Read() && reader.TokenType == JsonTokenType.StartObject && !reader.TrySkip();
+        }
+        catch (JsonException)
+        {
+            return false;
         }
     }
 
@@ -88,6 +129,10 @@ internal static class JsonHeapReport
 
 internal sealed record StoredReport(int Version, long LiveBytes, IReadOnlyList<StoredRow> Rows)
 {
+    public long? ProcessBytes { get; init; }
+
+    public long? GrowthBytes { get; init; }
+
     public IReadOnlyList<StoredTrace> Traces { get; init; } = [];
 
     public IReadOnlyList<StoredWarning> SmallWarnings { get; init; } = [];
@@ -109,6 +154,13 @@ internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long
     public IReadOnlyList<StoredHolder?> Details { get; init; } = [];
 
     public IReadOnlyList<StoredCounter>? Counters { get; init; }
+
+    public long? GrowthBytes { get; init; }
+
+    public RowPath? Path { get; init; }
+
+    /// <summary>Null in a report of release 0.8.0.</summary>
+    public IReadOnlyList<StoredType?>? Types { get; init; }
 }
 
 internal sealed record StoredHolder(
@@ -119,7 +171,9 @@ internal sealed record StoredHolder(
     int? Objects = null
 );
 
-internal sealed record StoredCounter(string Name, long Bytes);
+internal sealed record StoredCounter(string Name, long Bytes, string? Fault = null);
+
+internal sealed record StoredType(string Name, int Count, long Bytes);
 
 internal sealed record StoredTrace(bool IsDefault, long? Bytes = null);
 

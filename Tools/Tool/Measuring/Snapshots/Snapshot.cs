@@ -14,6 +14,9 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
 
     public Dump Dump => dump;
 
+    /// <summary>The resident size before the dump, which reads pages in. Null for a given file.</summary>
+    public long? ProcessBytes { get; private init; }
+
     /// <exception cref="BadInputException">The file cannot be measured.</exception>
     public static Snapshot OfFile(string path)
     {
@@ -41,7 +44,7 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
             // Unix can read an open file after its deletion. Not even a crash of the tool then leaves the dump behind.
             if (!OperatingSystem.IsWindows())
                 removal.Dispose();
-            return new(dump, removal);
+            return new(dump, removal) { ProcessBytes = program.ResidentBytes };
         }
         catch
         {

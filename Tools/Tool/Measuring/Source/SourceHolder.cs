@@ -28,6 +28,15 @@ internal sealed record SourceHolder(Place Place, MapState State)
 
     public PlaceRole Role => new(Turn, IsMapped);
 
+    /// <summary>What the dump alone says about a place.</summary>
+    public static SourceHolder WithoutSource(Place place) =>
+        new(
+            place,
+            place.IsOfLibrary ? MapState.Library
+                : place.Kind == PlaceKind.LibraryCache ? MapState.Cache
+                : MapState.Unmapped
+        );
+
     private ClaimTurn Turn =>
         Place.Kind == PlaceKind.Await ? ClaimTurn.Awaits
         : State == MapState.Cache ? ClaimTurn.Caches

@@ -42,10 +42,9 @@ internal sealed class SourceHolders(
         symbol?.Locations.Select(SourceRange.Of).FirstOrDefault();
 
     private SourceHolder Describe(Place place) =>
-        place.Kind switch
+        place switch
         {
-            PlaceKind.Library => new(place, MapState.Library),
-            PlaceKind.LibraryCache => new(place, MapState.Cache),
+            _ when place.IsOfLibrary || place.Kind == PlaceKind.LibraryCache => SourceHolder.WithoutSource(place),
             _ when !place.IsField => InMethod(place, symbols.MembersOf(place)),
             _ when symbols.MembersOf(place) is [var field] => OfField(place, field),
             _ => new(place, MapState.Unmapped),

@@ -1,0 +1,42 @@
+namespace MemTrace.Tool.Measuring.Reports;
+
+/// <summary>Compares a report with a stored one.</summary>
+internal static class Growth
+{
+    /// <summary>Gives each row its growth, and sorts by that. A row that the earlier report lacks has grown from nothing.</summary>
+    public static HeapReport Since(StoredReport earlier, HeapReport report)
+    {
+        var unmatched = earlier
+            .Rows.GroupBy(row => KeyOf(row.Holders))
+            .ToDictionary(same => same.Key, Enumerable.ToList);
+        var before = new StoredRow?[report.Rows.Count];
+
+        // Two caches of one class have the same name, and only their paths differ. But a path can change while its holder stays.
+        Match((row, stored) => row.Path?.Steps.SequenceEqual(stored.Path?.Steps ?? []) == true);
+        Match((_, _) => true);
+        var rows = report.Rows.Select((row, index) => row with { Growth = row.Bytes - (before[index]?.Bytes ?? 0) });
+        var gone = unmatched.Values.SelectMany(same => same).Sum(row => (double)row.Bytes);
+        return report with
+        {
+            Rows = [.. rows.OrderByDescending(row => row.Growth)],
+            Growth = report.LiveBytes - earlier.LiveBytes,
+            GoneBytes = (long)gone,
+        };
+
+        void Match(Func<HeapRow, StoredRow, bool> fits)
+        {
+            foreach (var (index, row) in report.Rows.Index().Where(one => before[one.Index] is null))
+            {
+                var candidates = unmatched.GetValueOrDefault(KeyOf(row.Holders.Select(holder => holder.FullName)), []);
+                if (candidates.Find(stored => fits(row, stored)) is not { } match)
+                    continue;
+                before[index] = match;
+                candidates.Remove(match);
+            }
+        }
+    }
+
+    /// <summary>The order of a joint row's holders depends on their states, which can change.</summary>
+    private static string KeyOf(IEnumerable<string> holders) =>
+        string.Join('\n', holders.Order(StringComparer.Ordinal));
+}
