@@ -11,19 +11,19 @@ internal sealed class Dump : IDisposable
 {
     private readonly string _title;
     private readonly DataTarget _target;
+    private bool _isDisposed;
 
     /// <param name="path">The file.</param>
     /// <param name="title">Starts a sentence about the dump.</param>
     /// <param name="runtimeFolder">See <see cref="RunningProgram.RuntimeFolder"/>.</param>
+    /// <param name="deletesOnClose">The system deletes the file when the dump is disposed, or when the tool ends in any way.</param>
     /// <exception cref="BadInputException">The file cannot be read.</exception>
-    public Dump(string path, string title, string? runtimeFolder = null)
+    public Dump(string path, string title, string? runtimeFolder = null, bool deletesOnClose = false)
     {
         _title = title;
         if (InputFile.Read(path, file => CoreFile.IsCutOff(File.OpenRead(file))))
             throw Refusal("is cut off. The disk may have been full, or a copy may have stopped early.");
-        _target = Guard("is no memory dump.", () =>
-            DataTarget.LoadDump(path, new() { FileLocator = new NoDownloads(), UseLockFreeMemoryMapReader = true })
-        );
+        _target = Guard("is no memory dump.", () => Open(path, deletesOnClose));
         try
         {
             Runtime = Read(() => CreateRuntime(runtimeFolder));
@@ -51,9 +51,30 @@ internal sealed class Dump : IDisposable
 
     public void Dispose()
     {
+        // ClrMD would release its native objects again, which crashes the process.
+        if (_isDisposed)
+            return;
+        _isDisposed = true;
         Runtime?.Dispose();
         _target.Dispose();
     }
+
+    private static DataTarget Open(string path, bool deletesOnClose) =>
+        deletesOnClose
+            ? DataTarget.LoadDump(
+                path,
+                new FileStream(
+                    path,
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.Read | FileShare.Delete,
+                    bufferSize: 4096,
+                    FileOptions.DeleteOnClose
+                ),
+                leaveOpen: false,
+                new() { FileLocator = new NoDownloads() }
+            )
+            : DataTarget.LoadDump(path, new() { FileLocator = new NoDownloads(), UseLockFreeMemoryMapReader = true });
 
     private ClrRuntime CreateRuntime(string? runtimeFolder)
     {
@@ -65,6 +86,8 @@ internal sealed class Dump : IDisposable
             throw Refusal($"is from {reader.TargetPlatform} on {reader.Architecture}. Measure it on such a machine.");
         if (_target.ClrVersions.FirstOrDefault(one => one.Flavor == ClrFlavor.Core) is not { } runtime)
             throw Refusal("has no .NET runtime. Native AOT and .NET Framework cannot be measured.");
+        if (runtime.IsSingleFile)
+            throw Refusal(NativeReader.SingleFileRefusal);
 
         // NativeReader has compared the builds. ClrMD compares version numbers, which a Linux dump lacks.
         return runtime.CreateRuntime(NativeReader.For(runtime, runtimeFolder), ignoreMismatch: true);

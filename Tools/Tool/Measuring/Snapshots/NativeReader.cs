@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using MemTrace.Tool.Measuring.Snapshots.Platforms;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 using Microsoft.Diagnostics.Runtime;
@@ -9,10 +10,14 @@ namespace MemTrace.Tool.Measuring.Snapshots;
 /// <summary>Finds the native library that reads a dump. It runs in this process, so no path in a dump may choose it.</summary>
 internal static class NativeReader
 {
+    /// <summary>Follows the name of a process or a dump.</summary>
+    public const string SingleFileRefusal =
+        "has its runtime in the program's own file. A self-contained single file or a Native AOT program cannot be measured. Publish it without PublishSingleFile and PublishAot.";
+
     /// <summary>A linker writes the build id just after the file's header.</summary>
     private const int HeaderBytes = 8192;
 
-    public static string RuntimeFile { get; } = LibraryFile("coreclr");
+    public static string RuntimeFile { get; } = IPlatform.Current.LibraryFile("coreclr");
 
     /// <param name="runtime">The runtime in the dump.</param>
     /// <param name="folderOfProcess">See <see cref="RunningProgram.RuntimeFolder"/>.</param>
@@ -23,11 +28,15 @@ internal static class NativeReader
         var readers =
             from folder in Directory.EnumerateDirectories(versions).Append(folderOfProcess).OfType<string>()
             where IsSameBuild(Path.Combine(folder, RuntimeFile), runtime)
-            select Path.Combine(folder, LibraryFile("mscordaccore"));
+            select Path.Combine(folder, IPlatform.Current.LibraryFile("mscordaccore"));
+
+        // A process helps only where its folder can be trusted, and only if it was not just tried.
+        var otherRemedy =
+            IPlatform.Current.KnowsUsers && folderOfProcess is null ? ", or measure the running process" : "";
         return readers.FirstOrDefault(File.Exists)
             ?? throw new BadInputException(
                 Words.Printable(
-                    $"The program ran on '{runtime.ModuleInfo.FileName}', and '{versions}' lacks that build of .NET. Install exactly that version, or measure the running process."
+                    $"The program ran on '{runtime.ModuleInfo.FileName}', and '{versions}' lacks that build of .NET. Install exactly that version{otherRemedy}."
                 )
             );
     }
@@ -47,9 +56,4 @@ internal static class NativeReader
         using var reader = new BinaryReader(File.OpenRead(path));
         return reader.ReadBytes(HeaderBytes).AsSpan().IndexOf(runtime.BuildId.AsSpan()) >= 0;
     }
-
-    private static string LibraryFile(string name) =>
-        OperatingSystem.IsWindows() ? $"{name}.dll"
-        : OperatingSystem.IsMacOS() ? $"lib{name}.dylib"
-        : $"lib{name}.so";
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using MemTrace.Tool.Measuring.Snapshots.Platforms;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 using Microsoft.Diagnostics.NETCore.Client;
@@ -9,9 +10,16 @@ namespace MemTrace.Tool.Measuring.Snapshots;
 /// <summary>A .NET process that can write a dump.</summary>
 /// <param name="Id">Its process id.</param>
 /// <param name="Client">Sends it requests.</param>
-/// <param name="ResidentBytes">Its memory in RAM. A dump is seldom smaller.</param>
+/// <param name="ResidentBytes">Its memory in RAM.</param>
+/// <param name="CommittedBytes">Its private memory, also if that is not in RAM. A dump can have all of it.</param>
 /// <param name="RuntimeFolder">Null unless it is known to run as this user, because the tool loads native code from there.</param>
-internal sealed record RunningProgram(int Id, DiagnosticsClient Client, long ResidentBytes, string? RuntimeFolder)
+internal sealed record RunningProgram(
+    int Id,
+    DiagnosticsClient Client,
+    long ResidentBytes,
+    long CommittedBytes,
+    string? RuntimeFolder
+)
 {
     /// <exception cref="BadInputException">There is no such program.</exception>
     public static async Task<RunningProgram> WithIdAsync(int id)
@@ -19,16 +27,26 @@ internal sealed record RunningProgram(int Id, DiagnosticsClient Client, long Res
         try
         {
             using var process = Process.GetProcessById(id);
-            if (OperatingSystem.IsLinux() && UserOf(id) != UserOf(Environment.ProcessId))
+            if (IPlatform.Current.BelongsToOtherUser(id))
                 throw new BadInputException($"Process {id} belongs to another user. Run the command as that user.");
             var folder = RuntimeFolderOf(process);
             var client = await DiagnosticPort.ConnectAsync(id)
                 ?? throw new BadInputException(
                     folder is null
                         ? $"Process {id} is no .NET program, or is a single file that has diagnostics off."
-                        : $"Process {id} has diagnostics off. Start it without DOTNET_EnableDiagnostics=0."
+                        : $"Process {id} has diagnostics off, or its socket in the temporary folder is gone. Start it again, without DOTNET_EnableDiagnostics=0."
                 );
-            return new(id, client, process.WorkingSet64, OperatingSystem.IsLinux() ? folder : null);
+
+            // Such a program has its runtime and the native reader inside its own file.
+            if (folder is null)
+                throw new BadInputException($"Process {id} {NativeReader.SingleFileRefusal}");
+            return new(
+                id,
+                client,
+                process.WorkingSet64,
+                process.PrivateMemorySize64,
+                IPlatform.Current.KnowsUsers ? folder : null
+            );
         }
         catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or IOException)
         {
@@ -62,7 +80,10 @@ internal sealed record RunningProgram(int Id, DiagnosticsClient Client, long Res
         try
         {
             return process.Id != Environment.ProcessId
-                && (process.ProcessName == name || (process.ProcessName == "dotnet" && AssemblyOf(process.Id) == name));
+                && (
+                    process.ProcessName == name
+                    || (process.ProcessName == "dotnet" && IPlatform.Current.AssemblyOf(process.Id) == name)
+                );
         }
         catch (Exception failure)
             when (failure is InvalidOperationException or IOException or UnauthorizedAccessException)
@@ -71,19 +92,6 @@ internal sealed record RunningProgram(int Id, DiagnosticsClient Client, long Res
             return false;
         }
     }
-
-    private static string? AssemblyOf(int id) =>
-        OperatingSystem.IsLinux()
-            ? Path.GetFileNameWithoutExtension(
-                Array.Find(File.ReadAllText($"/proc/{id}/cmdline").Split('\0'), word =>
-                    word.EndsWith(".dll", StringComparison.Ordinal)
-                )
-            )
-            : null;
-
-    /// <summary>The line with the real, effective and saved user ids.</summary>
-    private static string UserOf(int id) =>
-        File.ReadLines($"/proc/{id}/status").First(line => line.StartsWith("Uid:", StringComparison.Ordinal));
 
     private static string? RuntimeFolderOf(Process process) =>
         Path.GetDirectoryName(

@@ -1,3 +1,4 @@
+using MemTrace.Tool.Measuring.Snapshots.Platforms;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
 using Microsoft.Diagnostics.NETCore.Client;
@@ -9,8 +10,6 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
 {
     /// <summary>About one dump in ten of a busy program meets a garbage collection.</summary>
     private const int MaxAttempts = 5;
-
-    private bool _isDisposed;
 
     public Dump Dump => dump;
 
@@ -28,21 +27,25 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     }
 
     /// <exception cref="BadInputException">No dump could be taken.</exception>
-    public static Snapshot Take(RunningProgram program, Terminal terminal)
+    public static Snapshot Take(RunningProgram program, Terminal terminal) =>
+        Take(program, terminal, IPlatform.Current);
+
+    /// <inheritdoc cref="Take(RunningProgram, Terminal)"/>
+    public static Snapshot Take(RunningProgram program, Terminal terminal, IPlatform platform)
     {
         // A dump has all data of the program. Only this user can enter a temporary subdirectory.
         DirectoryInfo? folder = null;
         var removal = new Cleanup(() => folder?.Delete(recursive: true));
         try
         {
-            Cleanup.DelaySignals(() => folder = CreateFolder(program));
+            Cleanup.DelaySignals(() => folder = CreateFolder(program, platform));
             terminal.Error.WriteLine(
                 $"Pausing process {program.Id} for a snapshot. Its runtime prints a few '[createdump]' lines to its output."
             );
-            var dump = TakeStable(program, Path.Combine(folder!.FullName, "heap.dmp"), terminal);
+            var dump = TakeStable(program, Path.Combine(folder!.FullName, "heap.dmp"), terminal, platform);
 
             // Unix can read an open file after its deletion. Not even a crash of the tool then leaves the dump behind.
-            if (!OperatingSystem.IsWindows())
+            if (platform.DeletesOpenFiles)
                 removal.Dispose();
             return new(dump, removal) { ProcessBytes = program.ResidentBytes };
         }
@@ -55,24 +58,24 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
 
     public void Dispose()
     {
-        if (_isDisposed)
-            return;
-        _isDisposed = true;
         dump.Dispose();
         removal?.Dispose();
     }
 
-    private static DirectoryInfo CreateFolder(RunningProgram program)
+    private static DirectoryInfo CreateFolder(RunningProgram program, IPlatform platform)
     {
         var parent = Path.GetTempPath();
+        if (platform.ObstacleIn(parent) is { } obstacle)
+            throw new BadInputException($"Cannot write a dump to '{parent}'. {obstacle}");
+        var needed = Math.Max(program.ResidentBytes, program.CommittedBytes);
         try
         {
             // A dump that cannot fit would pause the program in vain, and fill a disk that it may need.
             var free = new DriveInfo(parent).AvailableFreeSpace;
-            return free >= program.ResidentBytes
+            return free >= needed
                 ? Directory.CreateTempSubdirectory("memtrace-")
                 : throw new BadInputException(
-                    $"The disk of '{parent}' is too full: it has {Megabytes.Of(free)} MB free, and the dump needs at least {Megabytes.Of(program.ResidentBytes)} MB. Set TMPDIR to another folder."
+                    $"The disk of '{parent}' is too full: it has {Megabytes.Of(free)} MB free, and the dump may need {Megabytes.Of(needed)} MB. Set TMPDIR to another folder."
                 );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -81,14 +84,19 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
         }
     }
 
-    private static Dump TakeStable(RunningProgram program, string path, Terminal terminal)
+    private static Dump TakeStable(RunningProgram program, string path, Terminal terminal, IPlatform platform)
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             if (attempt > 0)
                 terminal.Error.WriteLine("The snapshot met a garbage collection. Pausing the process again.");
             Write(program, path);
-            var dump = new Dump(path, $"The dump of process {program.Id}", program.RuntimeFolder);
+            var dump = new Dump(
+                path,
+                $"The dump of process {program.Id}",
+                program.RuntimeFolder,
+                deletesOnClose: !platform.DeletesOpenFiles
+            );
             if (dump.HasStableHeap)
                 return dump;
             dump.Dispose();
