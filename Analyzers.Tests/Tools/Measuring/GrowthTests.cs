@@ -61,6 +61,7 @@ public sealed class GrowthTests : IDisposable
         var report = Growth.Since(earlier, Measurement.WithoutSource(new(heap.ToGraph()), []));
 
         Assert.Equal(MB, Assert.Single(report.Rows).Growth);
+        Assert.Contains("older version", Assert.Single(report.Remarks));
     }
 
     [Fact]

@@ -120,6 +120,18 @@ public sealed class PileTests
     }
 
     [Fact]
+    public void PilesBehindAVariable_HaveTheirOwnRows_AndItsElementsStayWithIt()
+    {
+        Place local = new(PlaceKind.Local, "App", "Jobs", "Run");
+        var (events, scopes) = (_heap.List(Many(30, () => Order(MB))), _heap.List(Many(20, () => Order(MB))));
+        _heap.Root(_heap.InLibrary("Lib.Host", ("_events", events), ("_scopes", scopes)), local);
+        foreach (var order in Many(3, () => Order(5 * MB)))
+            _heap.Root(order, local);
+
+        AssertRows(("Host._events", 30 * MB), ("Host._scopes", 20 * MB), ("local of Jobs.Run", 15 * MB));
+    }
+
+    [Fact]
     public void LongPath_KeepsItsEnds_AndTheProgramsField()
     {
         var node = _heap.List(Many(50, () => Order(MB)));

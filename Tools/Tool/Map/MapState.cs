@@ -69,7 +69,11 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
 
     /// <summary>A measurement's row for the bytes that no part of the solution keeps.</summary>
     public static MapState Library { get; } =
-        new(8, "library", "The .NET libraries or a package keep it.", "#68717c", TextStyle.Faint);
+        new(8, "library", "The .NET libraries or a package keep it.", "#68717c", TextStyle.Faint)
+        {
+            NextStep =
+                "If it grows, find the code that adds objects of these types. It may lack a Dispose, a scope or an unsubscription.",
+        };
 
     /// <summary>What the user can do about such a holder.</summary>
     public string NextStep { get; private init; } = "There is nothing to do.";

@@ -9,6 +9,9 @@ internal sealed class Claim(IReadOnlyList<Place> places, ClaimTurn turn)
 
     public ClaimTurn Turn => turn;
 
+    /// <summary>It has what no holder reaches: the objects of a library, or those of a variable on a stack.</summary>
+    public bool IsUnheld { get; } = places[0].Kind is PlaceKind.Library or PlaceKind.Local;
+
     /// <summary>No other claim has these bytes.</summary>
     public long Bytes { get; set; }
 

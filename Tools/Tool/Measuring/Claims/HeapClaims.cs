@@ -5,8 +5,8 @@ namespace MemTrace.Tool.Measuring.Claims;
 /// <summary>Gives each live object to exactly one claim, so that the claims add up to the live heap.</summary>
 /// <remarks>
 /// Holders claim in turns, and a claim stops at other holders. What several holders of one turn reach is a joint claim, so their
-/// order changes nothing. An object that no holder reaches goes with its path from a root: to the last holder or variable
-/// on it, else to the pile that it is in, else to a library.
+/// order changes nothing. An object that no holder reaches goes with its path from a root: to the last holder
+/// on it, else to the pile that it is in, else to a variable or a library.
 /// </remarks>
 internal sealed class HeapClaims
 {
@@ -142,17 +142,20 @@ internal sealed class HeapClaims
         return namesPlace && !place.IsOfLibrary ? _ofPlaces[reference.Place] : above;
     }
 
-    /// <summary>Moves the objects of <see cref="OfLibraries"/> to their piles, and the others to their namespaces.</summary>
+    /// <summary>Moves the objects that no holder has to their piles, and the libraries' others to their namespaces.</summary>
     private void DivideUnheld(RootTree paths)
     {
-        var piles = UnheldPiles.Find(new(_graph, paths, _claimOf), OfLibraries);
-        var isUnheld = Array.ConvertAll(_claimOf, claim => claim == OfLibraries);
-        foreach (var node in paths.Order.Where(node => isUnheld[node]))
+        var trees = new ClaimTrees(_graph, paths, _claimOf);
+        var piles = UnheldPiles.Find(trees);
+        var followsParent = new bool[_graph.Count];
+        foreach (var node in paths.Order)
+            followsParent[node] = !trees.IsTop(node);
+
+        // A parent comes first, so it has its last claim when its children ask.
+        foreach (var node in paths.Order.Where(node => _claimOf[node]!.IsUnheld))
         {
-            var parent = paths.ParentOf(node);
-            _claimOf[node] = piles.TryGetValue(node, out var place)
-                ? _ofPlaces[place]
-                : InLibraryOf(node, isUnheld[parent] ? _claimOf[parent]! : OfLibraries);
+            var claim = _claimOf[followsParent[node] ? paths.ParentOf(node) : node]!;
+            _claimOf[node] = piles.TryGetValue(node, out var place) ? _ofPlaces[place] : InLibraryOf(node, claim);
         }
     }
 

@@ -12,18 +12,17 @@ internal static class UnheldPiles
     private const long MinBytes = 500_000;
 
     /// <summary>For each object at which a pile starts, the number of its place.</summary>
-    /// <param name="trees">The claims so far.</param>
-    /// <param name="unheld">The claim that has those objects.</param>
-    public static Dictionary<int, int> Find(ClaimTrees trees, Claim unheld)
+    public static Dictionary<int, int> Find(ClaimTrees trees)
     {
         var minBytes = Math.Max(MinBytes, (long)(trees.Graph.LiveBytes * MinShare));
-        var finder = new PileFinder(trees, claim => claim == unheld ? minBytes : long.MaxValue);
+        var finder = new PileFinder(trees, claim => claim.IsUnheld ? minBytes : long.MaxValue);
         Dictionary<int, int> places = [];
-        var tops = trees.Paths.Order.Where(node => trees.ClaimOf(node) == unheld && trees.IsTop(node));
+        var tops = trees.Paths.Order.Where(node => trees.ClaimOf(node).IsUnheld && trees.IsTop(node));
         foreach (var siblings in tops.GroupBy(top => trees.Paths.ReferenceTo(top).Place))
         {
             // A root such as the finalizer queue is a collection that is no object.
-            var isRoot = trees.Graph.Places[siblings.Key].Kind is PlaceKind.Root or PlaceKind.LibraryStatic;
+            var isRoot =
+                trees.Graph.Places[siblings.Key].Kind is PlaceKind.Root or PlaceKind.LibraryStatic or PlaceKind.Local;
             var branches = isRoot
                 ? finder.StandingOut(siblings)
                 : [.. siblings.Where(top => trees.BytesOf(top) >= minBytes)];

@@ -3,6 +3,9 @@ namespace MemTrace.Tool.Measuring.Reports;
 /// <summary>Compares a report with a stored one.</summary>
 internal static class Growth
 {
+    private const string OldReportRemark =
+        "The earlier report is of an older version, which has no rows for piles. Their growth here may be too large.";
+
     /// <summary>Gives each row its growth, and sorts by that. A row that the earlier report lacks has grown from nothing.</summary>
     public static HeapReport Since(StoredReport earlier, HeapReport report)
     {
@@ -21,6 +24,9 @@ internal static class Growth
             Rows = [.. rows.OrderByDescending(row => row.Growth)],
             Growth = report.LiveBytes - earlier.LiveBytes,
             GoneBytes = (long)gone,
+            Remarks = earlier.Rows.Any(row => row.Types is null)
+                ? [.. report.Remarks, OldReportRemark]
+                : report.Remarks,
         };
 
         void Match(Func<HeapRow, StoredRow, bool> fits)

@@ -139,13 +139,15 @@ internal sealed record HeapRow(IReadOnlyList<SourceHolder> Holders, long Bytes, 
     {
         get
         {
-            var telling = Types.Where(type => Math.Max(type.Bytes, type.KeptBytes) * 20 >= Bytes);
+            var telling = Types.Where(type => IsLargePart(Math.Max(type.Bytes, type.KeptBytes)));
             var shown = telling.Take(MaxTypesInLine - 1).Union([Types.MaxBy(type => type.Bytes)]);
             return string.Join("; ", shown.OfType<TypeTotal>().Select(TextOf));
         }
     }
 
-    private static string TextOf(TypeTotal type) =>
+    private string TextOf(TypeTotal type) =>
         string.Create(CultureInfo.InvariantCulture, $"{type.Count:N0} {PlaceNames.ShortTypeName(type.Name)}")
-        + (Megabytes.Of(type.Bytes) is not "0.0" and var amount ? $" ({amount} MB)" : "");
+        + (IsLargePart(type.Bytes) && Megabytes.Of(type.Bytes) is not "0.0" and var amount ? $" ({amount} MB)" : "");
+
+    private bool IsLargePart(long bytes) => bytes * 20 >= Bytes;
 }

@@ -6,9 +6,11 @@ namespace MemTrace.Tool.Measuring.Reports;
 internal static class RowTypes
 {
     private const int MaxLargest = 5;
-    private const int MaxElements = 3;
 
-    /// <summary>The elements of the pile come first, the outermost leading. They are often small, and keep the largest types alive.</summary>
+    /// <summary>The elements of a pile keep at least this share of its bytes.</summary>
+    private const double ElementShare = 0.25;
+
+    /// <summary>The outermost and the innermost elements of the pile come first. They are often small, and keep the largest types alive.</summary>
     public static List<TypeTotal> Of(IReadOnlyList<Claim> claims)
     {
         var bytes = claims.Sum(claim => claim.Bytes);
@@ -23,7 +25,10 @@ internal static class RowTypes
                 same.Sum(type => type.KeptBytes)
             ),
         ];
-        var elements = all.Where(type => type.KeptBytes * 2 > bytes).OrderByDescending(type => type.KeptBytes);
-        return [.. elements.Take(MaxElements).Union(all.OrderByDescending(type => type.Bytes).Take(MaxLargest))];
+        var elements = all.Where(type => type.KeptBytes > bytes * ElementShare)
+            .OrderByDescending(type => type.KeptBytes)
+            .ToList();
+        var largest = all.OrderByDescending(type => type.Bytes).Take(MaxLargest);
+        return [.. elements.Take(1).Union(elements.TakeLast(1)).Union(largest)];
     }
 }
