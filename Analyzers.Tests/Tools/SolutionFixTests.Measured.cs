@@ -431,6 +431,29 @@ public sealed partial class SolutionFixTests
         Assert.Equal(0, result.ExitCode);
     }
 
+    [Fact]
+    public async Task Measured_ReadsAReportWithoutSource_AndOnlyNamesItsPiles()
+    {
+        _solution.Add("App", Index);
+        AddRuntime("App");
+        var heap = new Measuring.TestHeap();
+        heap.Service("Index", ("Words", heap.List(heap.Buffer(30_000_000))));
+        heap.Root(heap.InLibrary("Lib.Scope", ("_all", heap.Buffer(20_000_000))));
+        heap.Root(heap.Buffer(10_000_000), Tool.Measuring.Graph.Place.FinalizerQueue);
+        using var folder = new Tour.Sdk.TemporaryFolder();
+        var file = Path.Combine(folder.Path, "heap.json");
+        File.WriteAllText(
+            file,
+            JsonHeapReport.Render(Tool.Measuring.Measurement.WithoutSource(new(heap.ToGraph()), []))
+        );
+
+        var result = await FixAsync(measurements: [JsonHeapReport.Read(file)]);
+
+        Assert.Equal(["Index.Words"], NodesIn(result));
+        Assert.Equal(["Lib.Scope._all", "finalizer queue"], result.Notes.Select(note => note.Split('\'')[1]));
+        Assert.Equal(0, result.ExitCode);
+    }
+
     /// <summary>The live heap has 100 MB. A plus sign separates the holders of a joint row.</summary>
     private static StoredReport Measurement(params (long Megabytes, string Holders)[] rows) =>
         new(1, 100_000_000, [.. rows.Select(row => new StoredRow(row.Holders.Split('+'), row.Megabytes * 1_000_000))]);

@@ -114,10 +114,15 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
 
     private sealed record Row(StoredReport Report, StoredRow Stored, List<MeasuredHolder> Holders)
     {
-        /// <summary>It is the libraries' row, or that of a library's cache.</summary>
+        /// <summary>It is the libraries' row, a pile in a library, or a library's cache.</summary>
         public bool IsOfLibrary =>
             Holders.TrueForAll(holder => holder.Field is null)
-            && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name);
+            && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name || IsOutsideProgram);
+
+        /// <summary>A report without source has no states, so the kind of its holder tells.</summary>
+        private bool IsOutsideProgram =>
+            Stored.Details
+                is [{ Kind: "library" or "libraryField" or "libraryStatic" or "libraryCache" or "root" }, ..];
     }
 
     private sealed record LargeHolder(MeasuredHolder Holder, double Bytes, long LiveBytes)
