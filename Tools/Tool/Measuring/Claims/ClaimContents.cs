@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using MemTrace.Tool.Measuring.Graph;
 
@@ -10,10 +11,16 @@ internal static class ClaimContents
     {
         Dictionary<(Claim Claim, HeapType Type), (int Count, long Bytes, long Kept)> sums = [];
         Dictionary<Claim, int> largestTops = [];
+
+        // The elements of a collection follow each other, so most objects need no lookup.
+        (Claim? Claim, HeapType? Type) last = default;
+        ref var sum = ref Unsafe.NullRef<(int Count, long Bytes, long Kept)>();
         foreach (var node in trees.Paths.Order)
         {
             var (claim, type) = (trees.ClaimOf(node), trees.Graph.TypeOf(node));
-            ref var sum = ref CollectionsMarshal.GetValueRefOrAddDefault(sums, (claim, type), out _);
+            if (last != (claim, type))
+                sum = ref CollectionsMarshal.GetValueRefOrAddDefault(sums, (claim, type), out _);
+            last = (claim, type);
             sum.Count++;
             sum.Bytes += trees.Graph.SizeOf(node);
             sum.Kept += IsElement(trees, node) ? trees.BytesOf(node) : 0;
@@ -23,8 +30,8 @@ internal static class ClaimContents
                 largestTops[claim] = node;
         }
 
-        foreach (var ((claim, type), sum) in sums)
-            claim.Types.Add(new(type.Name, sum.Count, sum.Bytes, sum.Kept));
+        foreach (var ((claim, type), total) in sums)
+            claim.Types.Add(new(type.Name, total.Count, total.Bytes, total.Kept));
 
         var finder = new PileFinder(trees, claim => claim.Bytes / 2 + 1);
         foreach (var (claim, top) in largestTops)

@@ -11,7 +11,7 @@ internal sealed class ClaimTrees
     public ClaimTrees(HeapGraph graph, RootTree paths, Claim?[] claimOf)
     {
         (Graph, Paths, _claimOf, _bytes) = (graph, paths, claimOf, new long[graph.Count]);
-        for (var index = paths.Order.Count - 1; index >= 0; index--)
+        for (var index = paths.Order.Length - 1; index >= 0; index--)
         {
             var node = paths.Order[index];
             _bytes[node] += graph.SizeOf(node);

@@ -119,13 +119,15 @@ internal sealed class HeapClaims
     /// <summary>A path should enter a claim by its holder, and reach the value of a program's field by that field.</summary>
     private bool IsDetour(int owner, Reference reference)
     {
-        var (place, isBoundary) = (_graph.Places[reference.Place], _holders.IsBoundary(owner, reference));
+        var isBoundary = _holders.IsBoundary(owner, reference);
         if (_claimOf[reference.Target] is not { } claim)
-            return _holders.IsInField(reference.Target) && !(isBoundary && place.IsField);
+            return _holders.IsInField(reference.Target) && !(isBoundary && _graph.Places[reference.Place].IsField);
         if (isBoundary)
-            return !claim.Places.Contains(place);
+            return !claim.Places.Contains(_graph.Places[reference.Place]);
+        if (_claimOf[owner] == claim)
+            return false;
         var entersJointClaim = claim.Places.Count > 1 && _claimOf[owner]?.Turn == claim.Turn;
-        return _claimOf[owner] != claim && !entersJointClaim;
+        return !entersJointClaim;
     }
 
     /// <summary>The last holder on the path, else its last variable. <see cref="OfLibraries"/> if it has neither.</summary>
@@ -152,8 +154,10 @@ internal sealed class HeapClaims
             followsParent[node] = !trees.IsTop(node);
 
         // A parent comes first, so it has its last claim when its children ask.
-        foreach (var node in paths.Order.Where(node => _claimOf[node]!.IsUnheld))
+        foreach (var node in paths.Order)
         {
+            if (!_claimOf[node]!.IsUnheld)
+                continue;
             var claim = _claimOf[followsParent[node] ? paths.ParentOf(node) : node]!;
             _claimOf[node] = piles.TryGetValue(node, out var place) ? _ofPlaces[place] : InLibraryOf(node, claim);
         }

@@ -17,7 +17,13 @@ internal static class UnheldPiles
         var minBytes = Math.Max(MinBytes, (long)(trees.Graph.LiveBytes * MinShare));
         var finder = new PileFinder(trees, claim => claim.IsUnheld ? minBytes : long.MaxValue);
         Dictionary<int, int> places = [];
-        var tops = trees.Paths.Order.Where(node => trees.ClaimOf(node).IsUnheld && trees.IsTop(node));
+        List<int> tops = [];
+        foreach (var node in trees.Paths.Order)
+        {
+            if (trees.ClaimOf(node).IsUnheld && trees.IsTop(node))
+                tops.Add(node);
+        }
+
         foreach (var siblings in tops.GroupBy(top => trees.Paths.ReferenceTo(top).Place))
         {
             // A root such as the finalizer queue is a collection that is no object.

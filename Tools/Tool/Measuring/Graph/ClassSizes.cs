@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace MemTrace.Tool.Measuring.Graph;
 
 /// <summary>Counts the live objects that have an instance field, whatever it holds in them.</summary>
@@ -8,12 +10,18 @@ internal static class ClassSizes
     {
         Dictionary<HeapType, int> objects = [];
         HashSet<(int Place, HeapType Owner)> owners = [];
-        foreach (var node in Enumerable.Range(0, graph.Count).Where(node => graph.TypeOf(node).IsOwn))
+        (int Place, HeapType? Owner) last = default;
+        for (var node = 0; node < graph.Count; node++)
         {
-            var type = graph.TypeOf(node);
-            objects[type] = objects.GetValueOrDefault(type) + 1;
+            if (graph.TypeOf(node) is not { IsOwn: true } type)
+                continue;
+            CollectionsMarshal.GetValueRefOrAddDefault(objects, type, out _)++;
             foreach (var reference in graph.ReferencesOf(node))
-                owners.Add((reference.Place, type));
+            {
+                if (last != (reference.Place, type))
+                    owners.Add((reference.Place, type));
+                last = (reference.Place, type);
+            }
         }
 
         var named = objects.Keys.ToLookup(type => type.Name);

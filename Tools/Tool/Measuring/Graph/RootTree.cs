@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace MemTrace.Tool.Measuring.Graph;
 
 /// <summary>One path from a root to each live object: the shortest among those that explain best why it is alive.</summary>
@@ -68,7 +70,7 @@ internal sealed class RootTree
     }
 
     /// <summary>All objects but <see cref="HeapGraph.Roots"/>. Each comes after its parent.</summary>
-    public IReadOnlyList<int> Order => _order;
+    public ReadOnlySpan<int> Order => CollectionsMarshal.AsSpan(_order);
 
     public int ParentOf(int node) => _edges[node].Parent;
 
