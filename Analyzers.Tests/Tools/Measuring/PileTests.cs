@@ -162,14 +162,18 @@ public sealed class PileTests
     {
         foreach (var (name, bytes) in new[] { ("A", 30 * MB), ("B", 20 * MB), ("C", 10), ("D", 20) })
         {
-            var cache = _heap.InLibrary("Lib.MemoryCache");
-            _heap.Refer(cache, _heap.List(Order(bytes)), new(PlaceKind.LibraryCache, "", "Lib.MemoryCache", ""));
-            _heap.Service(name, ("_cache", cache));
+            var cache = _heap.Root(_heap.InLibrary("Lib.MemoryCache"), new(PlaceKind.Local, "App", "Program", "Main"));
+            _heap.Refer(
+                cache,
+                _heap.List(Order(bytes), _heap.InLibrary("Lib.Entry", ("_cache", cache))),
+                new(PlaceKind.LibraryCache, "", "Lib.MemoryCache", "")
+            );
+            _heap.Root(_heap.Object(name, ("_cache", cache)), new(PlaceKind.Local, "App", "Program", "Main"));
         }
 
         var rows = Report().Rows;
         Assert.Equal([30 * MB, 20 * MB, 30], rows.Select(row => row.Bytes));
-        Assert.Equal(["A._cache", "B._cache"], rows.Take(2).Select(row => row.Path!.Steps[0]));
+        Assert.Equal(["A._cache", "B._cache"], rows.Take(2).Select(row => row.Path!.Steps[1]));
     }
 
     private static int[] Many(int count, Func<int> make) => [.. Enumerable.Range(0, count).Select(_ => make())];

@@ -120,7 +120,9 @@ internal sealed class HeapClaims
     private bool IsDetour(int owner, Reference reference)
     {
         var isBoundary = _holders.IsBoundary(owner, reference);
-        if (_claimOf[reference.Target] is not { } claim)
+
+        // A cache claims its own object if its entries refer back to it. The field that has the cache still names it best.
+        if (_claimOf[reference.Target] is not { } claim || _holders.IsLibraryCache(reference.Target))
             return _holders.IsInField(reference.Target) && !(isBoundary && _graph.Places[reference.Place].IsField);
         if (isBoundary)
             return !claim.Places.Contains(_graph.Places[reference.Place]);

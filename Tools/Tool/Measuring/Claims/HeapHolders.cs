@@ -12,6 +12,7 @@ internal sealed class HeapHolders
     private readonly bool[] _isService;
     private readonly bool[] _isStop;
     private readonly bool[] _isInField;
+    private readonly HashSet<int> _caches;
 
     /// <summary>For each place, whether it can be a holder or end a claim at all.</summary>
     private readonly bool[] _canBeBoundary;
@@ -38,6 +39,7 @@ internal sealed class HeapHolders
         foreach (var service in new Services(graph).Find(roles))
             _isService[service] = _isStop[service] = true;
         StopAtLibraryObjects(FindValues());
+        _caches = [.. _values.Keys.Select(holder => holder.Owner).Where(owner => owner != HeapGraph.Roots)];
     }
 
     /// <summary>Each holder's place, and the objects that it refers to. A library's cache comes once for each of its objects.</summary>
@@ -51,6 +53,9 @@ internal sealed class HeapHolders
                 [.. owners.SelectMany(one => one)],
             ]
         select (owners.Key, values);
+
+    /// <summary>Whether an object is a library's cache itself.</summary>
+    public bool IsLibraryCache(int node) => _caches.Contains(node);
 
     /// <summary>Whether the field of a holder refers to an object.</summary>
     public bool IsInField(int node) => _isInField[node];
