@@ -15,7 +15,7 @@ namespace LeaseInAnObjectFromGetOrAdd.Correct
     {
         private Preview? _preview;
 
-        public void Show(Preview? preview) => Interlocked.Exchange(ref _preview, preview)?.Dispose(); // MT5001
+        public void Show(Preview? preview) => Interlocked.Exchange(ref _preview, preview)?.Dispose();
     }
 
     sealed class Office(IScans scans, MemoryTrace trace)
