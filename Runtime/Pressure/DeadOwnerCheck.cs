@@ -64,7 +64,8 @@ internal sealed class DeadOwnerCheck(MeasuredLimits limits, MemoryPressureOption
         }
 
         TreeSamplers[] trees = [.. strained.Select(limit => limit.Node.EnsureTree().Samplers!).Distinct()];
-        _running = new Request(OwnerCollection.Start(trees), strained, collections.Now);
+        long startedAt = collections.Now;
+        _running = new Request(OwnerCollection.Start(trees), strained, startedAt);
     }
 
     private bool HasGrown(MeasuredLimit limit) =>
