@@ -30,14 +30,14 @@ internal static class WalkTable
         );
     }
 
-    /// <summary>The same collections in a field of a service. An annotated cache takes a second pass.</summary>
+    /// <summary>The same collections in a field of a service, and of an annotated cache that a container has.</summary>
     public static void PrintRecounts()
     {
         PrintHeader(Entries);
         foreach ((string name, Func<int, object> create) in s_quiet)
             PrintRow(name, () => new Service(create(Entries)), RunRecount, Rounds.Count);
         foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
-            PrintRow($"{name} in a cache", () => new Cache(create(Entries)), RunRecount, Rounds.Count);
+            PrintRow($"{name} in a cache", () => new List<Cache> { new(create(Entries)) }, RunRecount, Rounds.Count);
     }
 
     /// <summary>Takes about 5 GB of memory.</summary>
@@ -79,7 +79,7 @@ internal static class WalkTable
         allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
 
         // Only the bytes that have the field's name count.
-        long named = recount.Holders.Single(holder => holder.Name == $"{service.GetType().Name}.Items").Bytes;
+        long named = recount.Holders.Single(holder => holder.Name is "Service.Items" or "Cache.Items").Bytes;
         return new Round(collecting, reading, named, recount.IsIncomplete, allocated);
     }
 

@@ -31,6 +31,9 @@ internal sealed class SeededProgram
         value => new Parcel(value, new Parcel(value, null)),
     ];
 
+    // More objects than the first pass of a recount visits.
+    private static readonly object[] s_ballast = [.. Enumerable.Range(0, 140_000).Select(_ => new object())];
+
     private readonly Random _random;
     private readonly List<object>[] _contents =
     [
@@ -45,6 +48,10 @@ internal sealed class SeededProgram
         _random = new Random(seed);
         for (int count = _random.Next(1, 60); count > 0; count--)
             AddBuffer();
+
+        List<object> loaded = _contents[_random.Next(_contents.Length)];
+        if (_random.Next(30) == 0)
+            loaded.Insert(_random.Next(loaded.Count + 1), s_ballast);
     }
 
     /// <returns>A line for each program with a wrong row.</returns>
@@ -84,8 +91,9 @@ internal sealed class SeededProgram
         var gate = new TaskCompletionSource();
         _ = HoldAsync(_contents[2], gate.Task);
 
-        // The cache is hidden, so it may be found after the others were walked.
-        object[] roots = [Bury(new Shelf(_contents[0])), new Courier(_contents[1]), gate];
+        // The cache is hidden, so it may be found after the others were walked. The courier's parcel may be found before it.
+        Parcel? cached = _contents[0].OfType<Parcel>().LastOrDefault();
+        object[] roots = [Bury(new Shelf(_contents[0])), new Courier(_contents[1], cached), gate];
         _random.Shuffle(roots);
         MemoryRecount recount = new MemoryTrace("root").Recount(roots);
 
@@ -106,4 +114,4 @@ file sealed class Shelf(List<object> items)
     public readonly List<object> Items = items;
 }
 
-file sealed record Courier(List<object> Items);
+file sealed record Courier(List<object> Items, object? Last);

@@ -56,6 +56,9 @@ internal sealed class ClassCensus
         /// <summary>True until the objects that were met show that the class is data.</summary>
         public bool IsLongLived { get; private set; } = layout?.Holder is not null;
 
+        /// <summary>Whether an annotated cache has reached one of its objects.</summary>
+        public bool IsInCache { get; set; }
+
         /// <summary>Counts a new object, and returns whether the class is still long-lived.</summary>
         /// <param name="collectionOwner">The class whose collection has the object, if any.</param>
         public bool Count(Entry? collectionOwner)

@@ -11,12 +11,16 @@ namespace MemTrace;
 /// breadth-first among holders, and only those take scratch memory.
 /// </para>
 /// <para>
-/// A cache has its objects first, but can be found last. So if the first pass finds one, a second pass starts with all holders.
-/// The first does not enter entry caches, which gives the bytes that the roots hold beside them.
+/// A cache has its objects first, but a pass may find it late. Another pass then starts with all holders. So that a large heap is
+/// rarely walked twice, the first pass ends early, and only surveys it. Only the last pass enters entry caches. The one before it
+/// gives the bytes that the roots hold beside them.
 /// </para>
 /// </remarks>
 internal sealed class RootWalk : IReferenceVisitor
 {
+    // Several times the objects of a web host's services, among which the caches are.
+    private const int SurveyObjects = 1 << 17;
+
     private readonly VisitedSet _visited;
     private readonly int _maxObjects;
     private readonly WalkStack _pending = new();
@@ -24,24 +28,33 @@ internal sealed class RootWalk : IReferenceVisitor
     private readonly ClassCensus _classes = new();
     private readonly RegionTable _regions = new();
 
-    // What the first pass has found for the second. A cache comes first also if it has too many shards to name a row.
+    // What a pass has found for the next. A cache comes first also if it has too many shards to name a row.
     private readonly List<Start> _holders = [];
     private readonly List<Start> _cacheShards = [];
-    private readonly List<object> _entryCacheParts = [];
-    private bool _isSecondPass;
+    private readonly HashSet<object> _entryCacheParts = new(ReferenceEqualityComparer.Instance);
+    private bool _isLastPass;
+
+    // Whether this pass has had a turn after that of the caches, and whether it has found a cache since.
+    private bool _isPastCaches;
+    private bool _hasLateCache;
 
     // The region that is being walked, and the class of the object whose references are being visited.
     private Region _region;
     private RootLayout? _parent;
 
     private int _objects;
+    private int _maxObjectsOfPass;
     private long _unreportedCopies;
     private string? _failure;
 
     private RootWalk(VisitedSet visited, int maxObjects) =>
         (_visited, _maxObjects, _region) = (visited, maxObjects, _regions.Libraries);
 
-    private bool MayGoOn => _objects <= _maxObjects && !_visited.IsStale();
+    private bool MayGoOn => _objects <= _maxObjectsOfPass && !_visited.IsStale();
+
+    // The first objects of a class are taken for holders, and a cache's walk ends at those.
+    private bool HasHeldBackCachedData =>
+        _holders.Exists(holder => _classes.Of(holder.Value) is { IsLongLived: false, IsInCache: true });
 
     /// <param name="roots">The results of <see cref="StaticRoot.Resolve"/>.</param>
     /// <param name="visited">Scratch memory. It is empty afterwards.</param>
@@ -75,17 +88,16 @@ internal sealed class RootWalk : IReferenceVisitor
 
     private HeldMemory Walk(IReadOnlyList<object> roots)
     {
+        _maxObjectsOfPass = Math.Min(SurveyObjects, _maxObjects);
         WalkFrom(roots);
+        _maxObjectsOfPass = _maxObjects;
+        if (_objects > SurveyObjects && MayGoOn)
+            WalkAgain(roots);
+
         long besideEntryCaches = _regions.Bytes;
-        _holders.RemoveAll(holder => !_classes.Of(holder.Value).IsLongLived);
-        bool hasCache =
-            _entryCacheParts.Count + _cacheShards.Count > 0
-            || _holders.Exists(static holder => holder.Layout!.Holder!.IsCache);
-        if (hasCache && MayGoOn)
-        {
-            BeginSecondPass();
-            WalkFrom(roots);
-        }
+        _isLastPass = true;
+        if ((_hasLateCache || HasHeldBackCachedData || _entryCacheParts.Count > 0) && MayGoOn)
+            WalkAgain(roots);
 
         if (_objects > _maxObjects)
             _failure = FormattableString.Invariant($"The roots have more than {_maxObjects:N0} objects.");
@@ -97,16 +109,21 @@ internal sealed class RootWalk : IReferenceVisitor
         };
     }
 
-    private void BeginSecondPass()
+    private void WalkAgain(IReadOnlyList<object> roots)
     {
-        (_isSecondPass, _objects) = (true, 0);
+        (_objects, _isPastCaches, _hasLateCache) = (0, false, false);
         _visited.Clear();
+        _pending.Clear();
+        _turns.Clear();
         _regions.ClearBytes();
+        _holders.RemoveAll(holder => !_classes.Of(holder.Value).IsLongLived);
         foreach (Start holder in _holders.Where(holder => _visited.Add(holder.Value)))
             _turns.Add(Turn.Holders, holder);
-        _cacheShards.ForEach(shard => _turns.Add(Turn.Caches, shard));
+        foreach (Start shard in _cacheShards.Where(shard => _visited.Add(shard.Value)))
+            _turns.Add(Turn.Caches, shard);
         foreach (object part in _entryCacheParts)
             _turns.Add(Turn.EntryCaches, new Start(part, _regions.Libraries));
+        WalkFrom(roots);
     }
 
     private void WalkFrom(IReadOnlyList<object> roots)
@@ -177,6 +194,7 @@ internal sealed class RootWalk : IReferenceVisitor
     // All values are claimed before the first is walked, so that no walk runs into another field.
     private void WalkTurn(List<Start> starts)
     {
+        _isPastCaches |= _turns.Current > Turn.Caches;
         for (int at = 0; at < starts.Count; at++)
         {
             (_region, _parent) = (starts[at].Region, null);
@@ -211,15 +229,14 @@ internal sealed class RootWalk : IReferenceVisitor
         ClassCensus.Entry type = _classes.Of(value);
         if (type.Layout is not { } layout || (layout.Role != ObjectRole.Plain && TrySkip(value, layout.Role)))
             return null;
+
+        type.IsInCache |= _turns.Current == Turn.Caches || _region.Turn == Turn.Caches;
         if (!_visited.Add(value))
             return null;
 
         _objects++;
-        if (layout.Holder is { IsCache: true, HasCollection: true } && !_isSecondPass)
-            _cacheShards.Add(new Start(value, _region));
-
         bool isQueued =
-            (type.IsLongLived && TryQueueHolder(value, type))
+            (layout.Holder is not null && !_isLastPass && TryQueueByClass(value, type))
             || (layout.Role != ObjectRole.Plain && TryQueueByRole(value, layout));
         return isQueued ? null : layout;
     }
@@ -238,14 +255,22 @@ internal sealed class RootWalk : IReferenceVisitor
         return isOtherTimer || isEvictionCallback;
     }
 
-    // The second pass has all holders from its start.
-    private bool TryQueueHolder(object value, ClassCensus.Entry type)
+    // A pass starts with the holders and shards of earlier ones marked, so none is counted twice.
+    private bool TryQueueByClass(object value, ClassCensus.Entry type)
     {
-        if (_isSecondPass || !type.Count(_region.IsCollection ? _region.Owner : null))
+        bool isHolder = type.IsLongLived && type.Count(_region.IsCollection ? _region.Owner : null);
+        bool isShard = type.Layout is { Role: ObjectRole.Plain, Holder: { IsCache: true, HasCollection: true } };
+        if (!isHolder && !isShard)
             return false;
 
-        _holders.Add(new Start(value, _region, type.Layout));
-        _turns.Add(Turn.Holders, _holders[^1]);
+        var start = new Start(value, _region, type.Layout);
+        if (isHolder)
+            _holders.Add(start);
+        if (isShard)
+            _cacheShards.Add(start);
+
+        _hasLateCache |= _isPastCaches && type.Layout!.Holder!.IsCache;
+        _turns.Add(isHolder ? Turn.Holders : Turn.Caches, start);
         return true;
     }
 
@@ -264,8 +289,8 @@ internal sealed class RootWalk : IReferenceVisitor
                 return Queue(Turn.Rest, _regions.PartOf(_region, RegionKind.Pool));
             case ObjectRole.Service when _region.Kind == RegionKind.Program:
                 return Queue(Turn.Services, _regions.PartOf(_region, RegionKind.Services));
-            case ObjectRole.EntryCache or ObjectRole.Copy or ObjectRole.PayloadTable when !_isSecondPass:
-                _entryCacheParts.AddRange(value is CachedEntries copy ? [copy.Ledger, copy] : [value]);
+            case ObjectRole.EntryCache or ObjectRole.Copy or ObjectRole.PayloadTable when !_isLastPass:
+                _entryCacheParts.UnionWith(value is CachedEntries copy ? [copy.Ledger, copy] : [value]);
                 return true;
             case ObjectRole.EntryCache:
                 _unreportedCopies += ((CopyLedger)value).UnreportedCopies;

@@ -11,6 +11,8 @@ internal sealed class TurnQueue
 
     public void Add(Turn turn, Start start) => _turns[(int)turn].Add(start);
 
+    public void Clear() => Array.ForEach(_turns, static starts => starts.Clear());
+
     /// <summary>Removes all places of the earliest turn that has any. The list is valid until the next call.</summary>
     public List<Start>? Take()
     {
