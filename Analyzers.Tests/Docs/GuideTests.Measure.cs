@@ -1,35 +1,36 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace MemTrace.Analyzers.Tests.Docs;
 
-/// <content>Measures the server, and watches what is large.</content>
+/// <content>Measures the guide's server, and watches what is large.</content>
 public sealed partial class GuideTests
 {
-    private const string Measuring = "3. Measure the heap";
-    private const string Fixing = "4. Fix what is large";
     private const long TileBytes = 256 * 256 * 4;
 
-    /// <summary>The collector's own figure is the truth, and only the server can ask for it.</summary>
-    private const string Probes = """
-        app.MapGet("/id", () => Environment.ProcessId);
-        app.MapGet("/live", () => GC.GetTotalMemory(forceFullCollection: true));
-        app.MapGet("/trace", () =>
+    [Fact]
+    public async Task MeasuredFields_AreWatched_AndLeaveTheBaseline()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
+        await StartWithAsync("MeasuredServer");
+        await RunAsync(0, Block(Accepting).Trim() + " --no-restore");
+        await RunAsync(0, Gate);
+        await ServeAsync(MeasureAsync);
+
+        await RunAsync(0, "memtrace fix --measured heap.json --no-restore");
+
+        Assert.Contains("0 added, 2 dropped.", await RunAsync(0, Block(Accepting).Trim() + " --no-restore"));
+        await RunAsync(0, Gate);
+        await ServeAsync(async client =>
         {
-            MemTrace.MemoryTrace.Default.Measure();
-            return MemTrace.MemoryTrace.Default.TotalBytes;
+            Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+            Assert.InRange(await ReadShareOfHeapAsync(client), 0.85, 1.15);
         });
-        app.Run();
-        """;
+    }
 
     private async Task MeasureAsync(TileClient client)
     {
-        Assert.Equal([200], await client.CurlAsync(Block(Measuring, 1)));
-
-        // Another process on this machine may have the server's name.
-        var command = Block(Measuring, 1)
-            .Split('\n')[1]
-            .Replace("--name Server", $"--process-id {await NumberAsync(client, "/id")}");
+        Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+        var command = $"memtrace measure --process-id {await NumberAsync(client, "/id")} --output heap.json";
         var live = await NumberAsync(client, "/live");
         var output = await RunAsync(0, command + " --no-restore");
 
@@ -37,7 +38,7 @@ public sealed partial class GuideTests
         var total = rows.Sum(row => (long)row!["bytes"]!);
         TestContext.Current.TestOutputHelper!.WriteLine($"{output}The rows have {total} of {live} live bytes.");
         Assert.InRange(total, live * 0.97, live * 1.03);
-        Assert.All(Block(Measuring, 2).TrimEnd().Split('\n'), line => Assert.Contains(line, output));
+        Assert.Matches(@"TileCache\._tiles \(counter: 8\.\d\)  Tiles/TileCache\.cs\(8,44\)", output);
         foreach (
             var (holder, tiles) in new[]
             {
@@ -53,29 +54,4 @@ public sealed partial class GuideTests
 
         Assert.Empty(Directory.GetFiles(tool.PathOf("tmp"), "*.dmp", SearchOption.AllDirectories));
     }
-
-    private async Task FixWhatIsLargeAsync()
-    {
-        string[] files = ["Server/Mirror.cs", "Server/History.cs", "Tiles/TileCache.cs"];
-
-        await RunAsync(0, Block(Fixing).Trim() + " --no-restore");
-
-        Assert.Equal(
-            Block(Fixing, 1).TrimEnd().Split('\n'),
-            files
-                .SelectMany(file => Read(file).Split('\n', StringSplitOptions.TrimEntries))
-                .Where(line => line.StartsWith("MemoryTrace.", StringComparison.Ordinal))
-        );
-        await RunAndCompareAsync(Fixing, command: 2);
-    }
-
-    private static async Task CompareTraceWithHeapAsync(TileClient client)
-    {
-        var (live, trace) = (await NumberAsync(client, "/live"), await NumberAsync(client, "/trace"));
-        TestContext.Current.TestOutputHelper!.WriteLine($"The trace has {trace} of {live} live bytes.");
-        Assert.InRange(trace, live * 0.85, live * 1.15);
-    }
-
-    private static async Task<long> NumberAsync(TileClient client, string path) =>
-        long.Parse(await client.GetAsync(path), CultureInfo.InvariantCulture);
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Tools;
 
@@ -13,9 +14,25 @@ public sealed partial class GuideTests(InstalledTool tool)
     private const string Accepting = "Accept today's warnings";
     private const string Counting = "Count the new holder";
 
+    /// <summary>The collector's own figure is the truth, and only the server can ask for it.</summary>
+    private const string Probes = """
+        app.MapGet("/id", () => Environment.ProcessId);
+        app.MapGet("/live", () =>
+        {
+            GC.Collect();
+            return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
+        });
+        app.MapGet("/trace", () =>
+        {
+            MemTrace.MemoryTrace.Default.Measure();
+            return MemTrace.MemoryTrace.Default.TotalBytes;
+        });
+        app.Run();
+        """;
+
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
 
-    private string Folder { get; set; } = "TileServer";
+    private string Folder { get; set; } = "";
 
     private static string Gate => Block("Run the gate").Trim();
 
@@ -35,26 +52,36 @@ public sealed partial class GuideTests(InstalledTool tool)
     }
 
     [Fact]
-    public async Task Guide_LeadsToAFailingGateAndAVisibleTotal()
+    public void Readme_HasTheGuidesRecount()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
-        CopyExample();
-        Write("Server/Program.cs", Read("Server/Program.cs").Replace("app.Run();", Probes));
-        await SetUpGateAsync();
-        await ServeAsync(MeasureAsync);
-        await FixWhatIsLargeAsync();
+        var readme = CodeBlock.Under("README.md", "What the trace lacks");
+
+        Assert.Contains(readme[0], Block(Recounting, 1));
+        Assert.Equal(Block(Recounting, 3), readme[1]);
+    }
+
+    [Fact]
+    public async Task Guide_LeadsToAFailingGate_AFailingRecount_AndATotalWithALimit()
+    {
+        var advice = await StartWithAsync("TileServer");
+        Assert.Matches($"(?s)--write-baseline.*{Gate}.*Recount.*WatchesServices", advice);
+
+        await FailAndPassGateAsync();
+        await FailAndPassRecountAsync();
         await AddPageAsync();
         await RunAsync(0, Gate);
-        await ServeAsync(SeeTotalAndLimitAsync);
+        await ServeAsync(SeeTotalAsync);
+
+        Patch("Server/Program.cs", Limiting, block: 0);
+        await RunAsync(0, Gate);
+        await ServeAsync(ReachLimitAsync);
     }
 
     /// <summary>The copy has no baseline, so <c>History</c> has its warning.</summary>
     [Fact]
     public async Task OtherAnswers_WatchOneHolder_AndAcceptAnother()
     {
-        Folder = "AnsweredServer";
-        CopyExample();
-        await RunAsync(0, Block("Set up the solution"));
+        await StartWithAsync("AnsweredServer");
         Write("Server/Overview.cs", Block("Accept it"));
 
         var output = await RunAsync(0, Block("Watch it").Trim() + " --no-restore");
@@ -64,8 +91,10 @@ public sealed partial class GuideTests(InstalledTool tool)
         Assert.Equal(Block("Accept it"), Read("Server/Overview.cs"));
     }
 
-    private void CopyExample()
+    /// <summary>Copies the example, and sets it up. Returns the output of <c>init</c>.</summary>
+    private Task<string> StartWithAsync(string folder)
     {
+        Folder = folder;
         var example = Path.Combine(Repository.Folder, Block(Installing, 1).Split(' ')[2]);
         foreach (var file in Directory.GetFiles(example, "*", SearchOption.AllDirectories))
         {
@@ -73,15 +102,16 @@ public sealed partial class GuideTests(InstalledTool tool)
             if (!path.Split(Path.DirectorySeparatorChar).Any(folder => folder is "bin" or "obj"))
                 Write(path, File.ReadAllText(file));
         }
+
+        Write("Server/Program.cs", Read("Server/Program.cs").Replace("app.Run();", Probes));
+        return RunAsync(0, Block("Set up the solution"));
     }
 
-    private async Task SetUpGateAsync()
+    private async Task FailAndPassGateAsync()
     {
-        var advice = await RunAsync(0, Block("Set up the solution"));
-        Assert.Matches($"(?s)memtrace map.*--write-baseline.*{Gate}.*memtrace measure", advice);
         Assert.Contains(Block("Name the cache"), Read("Tiles/MemTrace.Annotations.txt"));
 
-        await RunAndCompareAsync("Map the holders");
+        Assert.Contains("uncounted  History._seen", await RunAsync(0, "memtrace map --no-restore"));
         await RunAndCompareAsync(Accepting);
 
         // The planted queue is the only error, so the baseline accepts the old holders.
@@ -92,31 +122,19 @@ public sealed partial class GuideTests(InstalledTool tool)
         Assert.Contains(Block("Run the gate", 2).Trim(), Assert.Single(errors.Distinct()));
 
         await RunAndCompareAsync(Counting);
-        Assert.All(Hunks(Counting), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
+        Assert.All(Hunks(Counting, block: 2), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
         await RunAsync(0, Gate);
     }
 
-    private async Task AddPageAsync()
+    private static async Task<double> ReadShareOfHeapAsync(TileClient client)
     {
-        await RunAsync(0, Block("Add the page and a limit"));
-        Patch("Server/Program.cs", "Add the page and a limit");
+        var (trace, live) = (await NumberAsync(client, "/trace"), await NumberAsync(client, "/live"));
+        TestContext.Current.TestOutputHelper!.WriteLine($"The trace has {trace} of {live} live bytes.");
+        return (double)trace / live;
     }
 
-    private static async Task SeeTotalAndLimitAsync(TileClient client)
-    {
-        Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
-        var guide = File.ReadAllText(Path.Combine(Repository.Folder, Guide));
-        await UntilAsync(async () =>
-            await client.MebibytesByNodeAsync() is { Count: 3 } nodes
-            && nodes.All(node => guide.Contains($"| `{node.Key}` | {node.Value} |", StringComparison.Ordinal))
-        );
-        await CompareTraceWithHeapAsync(client);
-
-        await UntilAsync(async () => (await client.CurlAsync(Block("Reach the limit"))).Contains(503));
-
-        Assert.Equal([200], await client.CurlAsync(Block("Reach the limit", 1)));
-        await UntilAsync(async () => (await client.MebibytesByNodeAsync())["History._seen"] == 0);
-    }
+    private static async Task<long> NumberAsync(TileClient client, string path) =>
+        long.Parse(await client.GetAsync(path), CultureInfo.InvariantCulture);
 
     /// <summary>The server reads its gauges and watched fields on a timer.</summary>
     private static async Task UntilAsync(Func<Task<bool>> condition)
@@ -158,10 +176,10 @@ public sealed partial class GuideTests(InstalledTool tool)
     }
 
     /// <summary>Progress goes to another stream, so its lines can come between those that the guide quotes.</summary>
-    private async Task RunAndCompareAsync(string heading, int command = 0)
+    private async Task RunAndCompareAsync(string heading)
     {
-        var quoted = Block(heading, command + 1).TrimEnd().Split('\n');
-        var output = await RunAsync(0, Block(heading, command).Trim() + " --no-restore");
+        var quoted = Block(heading, 1).TrimEnd().Split('\n');
+        var output = await RunAsync(0, Block(heading).Trim() + " --no-restore");
         Assert.Equal(quoted, output.Split(Environment.NewLine).Intersect(quoted));
     }
 
@@ -178,9 +196,9 @@ public sealed partial class GuideTests(InstalledTool tool)
                 .Select(word => word == "\"$HOME/memtrace-feed\"" ? tool.Feed.Folder : word),
         ];
 
-    private void Patch(string path, string heading)
+    private void Patch(string path, string heading, int block)
     {
-        foreach (var (before, after) in Hunks(heading))
+        foreach (var (before, after) in Hunks(heading, block))
         {
             Assert.Contains(before, Read(path));
             Write(path, Read(path).Replace(before, after));
@@ -188,8 +206,8 @@ public sealed partial class GuideTests(InstalledTool tool)
     }
 
     /// <summary>The guide's diffs only add lines. An empty line separates two places.</summary>
-    private static IEnumerable<(string Before, string After)> Hunks(string heading) =>
-        from hunk in CodeBlock.Under(Guide, heading)[^1].TrimEnd().Split("\n\n")
+    private static IEnumerable<(string Before, string After)> Hunks(string heading, int block) =>
+        from hunk in Block(heading, block).TrimEnd().Split("\n\n")
         let lines = hunk.Split('\n')
         select (Code(lines.Where(line => line[0] != '+')), Code(lines));
 

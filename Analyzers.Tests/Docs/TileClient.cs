@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 
 namespace MemTrace.Analyzers.Tests.Docs;
 
@@ -11,24 +10,14 @@ internal sealed class TileClient(Uri server) : IDisposable
     /// <summary>Sends the requests of a command without its pauses, and returns the distinct status codes.</summary>
     public async Task<List<int>> CurlAsync(string command)
     {
-        var method = command.Contains("-X DELETE", StringComparison.Ordinal) ? HttpMethod.Delete : HttpMethod.Get;
         HashSet<int> codes = [];
         foreach (var url in Expand(command.Split('"')[^2]))
         {
-            using var request = new HttpRequestMessage(method, new Uri(url).PathAndQuery);
-            using var response = await _http.SendAsync(request);
+            using var response = await _http.GetAsync(new Uri(url).PathAndQuery);
             codes.Add((int)response.StatusCode);
         }
 
         return [.. codes];
-    }
-
-    public async Task<Dictionary<string, long>> MebibytesByNodeAsync()
-    {
-        var report = JsonNode.Parse(await _http.GetStringAsync("/debug/memory/json"))!;
-        return report["tree"]!["children"]!
-            .AsArray()
-            .ToDictionary(node => (string)node!["name"]!, node => (long)node!["totalBytes"]! >> 20);
     }
 
     public Task<string> GetAsync(string path) => _http.GetStringAsync(path);

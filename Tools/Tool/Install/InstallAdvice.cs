@@ -46,8 +46,7 @@ internal static class InstallAdvice
             "Then commit all new and changed files. This build of your solution fails on each new warning:",
             $"  {Gate}",
             "",
-            "To see which fields are large, start your program and run:",
-            $"  memtrace measure{code} --name PROGRAM",
+            "The guide has two more steps: Recount in a test, and WatchesServices or WatchAll for the total by field.",
         ];
     }
 

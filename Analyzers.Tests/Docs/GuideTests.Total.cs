@@ -1,0 +1,53 @@
+using System.Text.Json.Nodes;
+using MemTrace.Analyzers.Tests.Package;
+
+namespace MemTrace.Analyzers.Tests.Docs;
+
+/// <content>The page and the limit.</content>
+public sealed partial class GuideTests
+{
+    private const string AddingPage = "Add the page";
+    private const string Limiting = "Set a limit";
+
+    [Fact]
+    public async Task Total_NeedsNoOtherStep()
+    {
+        await StartWithAsync("WatchedServer");
+
+        await AddPageAsync();
+        await RunAsync(0, "dotnet build");
+
+        await ServeAsync(SeeTotalAsync);
+    }
+
+    private async Task AddPageAsync()
+    {
+        await RunAsync(0, Block(AddingPage));
+        Patch("Server/Program.cs", AddingPage, block: 1);
+    }
+
+    private static async Task SeeTotalAsync(TileClient client)
+    {
+        var guide = File.ReadAllText(Path.Combine(Repository.Folder, Guide));
+        Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+
+        await UntilAsync(async () =>
+            (await ReadLargestAsync()).Count(row => guide.Contains(row, StringComparison.Ordinal)) == 3
+        );
+        Assert.InRange(await ReadShareOfHeapAsync(client), 0.95, 1);
+
+        async Task<IEnumerable<string>> ReadLargestAsync() =>
+            (JsonNode.Parse(await client.GetAsync("/debug/memory/json"))!["recount"]?["holders"]!.AsArray() ?? [])
+                .Take(3)
+                .Select(row => $"| `{row!["name"]}` | {(long)row["bytes"]! >> 20} |");
+    }
+
+    private static async Task ReachLimitAsync(TileClient client)
+    {
+        var command = Block(Limiting, 1);
+
+        // The first tile is served before any reading, and the others may be too.
+        Assert.Contains(200, await client.CurlAsync(command));
+        await UntilAsync(async () => (await client.CurlAsync(command)).Contains(503));
+    }
+}
