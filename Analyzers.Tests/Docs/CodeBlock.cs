@@ -60,6 +60,7 @@ internal sealed partial record CodeBlock(string Page, int Line, string Heading, 
     {
         string text = File.ReadAllText(Path.Combine(Repository.Folder, page));
         string heading = "";
+        string example = "";
         foreach (Match match in BlockOrHeading().Matches(text))
         {
             if (match.Groups["heading"].Success)
@@ -69,7 +70,18 @@ internal sealed partial record CodeBlock(string Page, int Line, string Heading, 
             }
 
             int line = text.AsSpan(0, match.Index).Count('\n') + 1;
-            yield return new CodeBlock(page, line, heading, match.Groups["language"].Value, match.Groups["code"].Value);
+            var block = new CodeBlock(page, line, heading, match.Groups["language"].Value, match.Groups["code"].Value);
+            if (heading == "Example")
+                example = FindingComment().Replace(block.Text, "");
+
+            // A rule's page shows a small correction as a change to its example.
+            yield return block is { Heading: "Corrected", Language: "diff" }
+                ? block with
+                {
+                    Language = "csharp",
+                    Text = Diff.Apply(block.Text, example),
+                }
+                : block;
         }
     }
 
@@ -78,4 +90,7 @@ internal sealed partial record CodeBlock(string Page, int Line, string Heading, 
         RegexOptions.Multiline | RegexOptions.Singleline
     )]
     private static partial Regex BlockOrHeading();
+
+    [GeneratedRegex(@" // MT\d+.*")]
+    private static partial Regex FindingComment();
 }

@@ -23,7 +23,7 @@ public sealed partial class GuideTests
     private async Task AddPageAsync()
     {
         await RunAsync(0, Block(AddingPage));
-        Patch("Server/Program.cs", AddingPage, block: 1);
+        Patch("Server/Program.cs", Block(AddingPage, 1));
     }
 
     private static async Task SeeTotalAsync(TileClient client)

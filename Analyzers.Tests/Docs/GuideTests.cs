@@ -72,7 +72,7 @@ public sealed partial class GuideTests(InstalledTool tool)
         await RunAsync(0, Gate);
         await ServeAsync(SeeTotalAsync);
 
-        Patch("Server/Program.cs", Limiting, block: 0);
+        Patch("Server/Program.cs", Block(Limiting));
         await RunAsync(0, Gate);
         await ServeAsync(ReachLimitAsync);
     }
@@ -122,7 +122,7 @@ public sealed partial class GuideTests(InstalledTool tool)
         Assert.Contains(Block("Run the gate", 2).Trim(), Assert.Single(errors.Distinct()));
 
         await RunAndCompareAsync(Counting);
-        Assert.All(Hunks(Counting, block: 2), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
+        Assert.All(Diff.Hunks(Block(Counting, 2)), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
         await RunAsync(0, Gate);
     }
 
@@ -196,22 +196,7 @@ public sealed partial class GuideTests(InstalledTool tool)
                 .Select(word => word == "\"$HOME/memtrace-feed\"" ? tool.Feed.Folder : word),
         ];
 
-    private void Patch(string path, string heading, int block)
-    {
-        foreach (var (before, after) in Hunks(heading, block))
-        {
-            Assert.Contains(before, Read(path));
-            Write(path, Read(path).Replace(before, after));
-        }
-    }
-
-    /// <summary>The guide's diffs only add lines. An empty line separates two places.</summary>
-    private static IEnumerable<(string Before, string After)> Hunks(string heading, int block) =>
-        from hunk in Block(heading, block).TrimEnd().Split("\n\n")
-        let lines = hunk.Split('\n')
-        select (Code(lines.Where(line => line[0] != '+')), Code(lines));
-
-    private static string Code(IEnumerable<string> diff) => string.Join('\n', diff.Select(line => line[1..]));
+    private void Patch(string path, string diff) => Write(path, Diff.Apply(diff, Read(path)));
 
     private static string Block(string heading, int index = 0) => CodeBlock.Under(Guide, heading)[index];
 
