@@ -120,6 +120,18 @@ public sealed partial class SolutionFixTests
         "record Row(ReadOnlyMemory<byte> Data); private readonly List<Row> _rows = []; public void Add(Cache cache) => _rows.Add(new(cache.Get(0).AsMemory(1)));",
         "may store a slice"
     )]
+    [InlineData(
+        "record Row(byte[] Data) { readonly byte[] _spare = new byte[4096]; } private readonly List<Row> _rows = []; public void Add(Cache cache) => _rows.Add(new(cache.Get(0)));",
+        "has bytes in '_spare', which this class cannot read"
+    )]
+    [InlineData(
+        "record Row(byte[] Data, Row[] Parts); private readonly List<Row> _rows = []; public void Add(Cache cache) => _rows.Add(new(cache.Get(0), []));",
+        "has a 'Row', which leads to too many other objects"
+    )]
+    [InlineData(
+        "record Row(byte[] Data, Lazy<byte[]> Packed); private readonly List<Row> _rows = []; public void Add(Cache cache) => _rows.Add(new(cache.Get(0), new()));",
+        "has a 'Lazy<byte[]>', whose size the fix cannot read"
+    )]
     [InlineData(Rows + AddRow + "public void Blank(int at) => _rows[at] = null!;", "'null!' may put null")]
     [InlineData(
         "private readonly List<(int, byte[] Data)> _rows = []; public void Add(Cache cache) => _rows.Add((1, cache.Get(0).ToArray())); public void Pad() => _rows.Add(default);",

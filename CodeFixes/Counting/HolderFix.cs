@@ -56,9 +56,11 @@ internal static class HolderFix
             : $"the code that declares '{holder.Name}' has no insertion that the fix can count. Count the bytes by hand.";
 
     private static string WhyNoSize(ISymbol holder, HeldSize? size) =>
-        size?.Terms.Find(term => term.Bytes is null) is { MayBeSlice: true }
-            ? $"an element of '{holder.Name}' may have slices. {Views.WhySliceHasNoSize}"
-            : $"the class cannot read the length of each buffer in an element of '{holder.Name}'. Give the element a property for its size, and count that by hand.";
+        $"an element of '{holder.Name}' "
+        + (
+            size?.Terms.Find(term => term.Bytes is null)?.Obstacle
+            ?? "has no buffer or string that the fix can measure. Count its bytes by hand."
+        );
 
     private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
     {

@@ -11,12 +11,14 @@ internal sealed record SizeTerm(string Path, ITypeSymbol Type, string? Bytes)
     /// <summary>Whether the path may lead to another buffer at the removal than at the insertion.</summary>
     public bool IsReplaceable { get; init; }
 
-    /// <summary>Whether it has no size because it is a view in a nested collection, which may be a slice.</summary>
-    public bool MayBeSlice { get; init; }
+    /// <summary>Why it has no size, and what to do. It completes a sentence about the element.</summary>
+    public string? Obstacle { get; init; }
 
     public bool IsText => Type.SpecialType == SpecialType.System_String;
 
     public bool IsInKey => IsWithin(ElementSize.Key);
+
+    public SizeTerm WithoutSize(string obstacle) => this with { Bytes = null, Obstacle = obstacle };
 
     public bool IsWithin(string outer) => $"{Path}.".StartsWith($"{outer}.", StringComparison.Ordinal);
 }

@@ -16,6 +16,8 @@ internal sealed class SizeTerms(Fault fault)
     /// <summary>An element that refers to more objects leads into the rest of the program, and has no size of its own.</summary>
     private const int MaximumObjects = 64;
 
+    private const string CountByHand = "Give the element a property for its size, and count that by hand.";
+
     private readonly Stack<ITypeSymbol> _enclosing = [];
     private int _objects;
 
@@ -27,7 +29,7 @@ internal sealed class SizeTerms(Fault fault)
         if (PlainSizes.Of(path, type, mayBeNull) is { } length)
             return [new(path, type, length)];
         if (_enclosing.Contains(type, SymbolEqualityComparer.Default) || ++_objects > MaximumObjects)
-            return [new(path, type, Bytes: null)];
+            return [Unmeasured(path, type, "which leads to too many other objects")];
 
         _enclosing.Push(type);
         var terms = EntryMembers.AreKnown(type) ? OfEntry(path, type) : OfLibraryType(path, type);
@@ -41,9 +43,13 @@ internal sealed class SizeTerms(Fault fault)
             let inner = $"{path}.{NewNames.Escaped(member.Name)}"
             from term in Of(inner, member.Type)
             let guarded = IsImmutableArray(member.Type) ? ZeroIf($"{inner}.IsDefault", term) : term
-            select term with
+            let read = member.IsReadable
+                ? guarded
+                : term.WithoutSize(
+                    $"has bytes in '{member.Name}', which this class cannot read in each element. {CountByHand}"
+                )
+            select read with
             {
-                Bytes = member.IsReadable ? guarded.Bytes : null,
                 IsReplaceable = term.IsReplaceable || !member.IsFixed,
             },
         ];
@@ -67,7 +73,7 @@ internal sealed class SizeTerms(Fault fault)
             || contents.Any(content =>
                 content.SpecialType == SpecialType.System_Byte || Of(path, content).Exists(term => !term.IsText)
             );
-        return hasBuffer ? [new(path, type, Bytes: null)] : [];
+        return hasBuffer ? [Unmeasured(path, type, "whose size the fix cannot read")] : [];
     }
 
     private List<SizeTerm> OfItems(string path, ITypeSymbol collection, ITypeSymbol item)
@@ -78,7 +84,7 @@ internal sealed class SizeTerms(Fault fault)
                 term with
                 {
                     Path = path,
-                    MayBeSlice = Views.IsOne(term.Type),
+                    Obstacle = Views.IsOne(term.Type) ? $"may have slices. {Views.WhySliceHasNoSize}" : term.Obstacle,
                     Bytes =
                         term.Bytes is null || Views.IsOne(term.Type)
                             ? null
@@ -87,6 +93,13 @@ internal sealed class SizeTerms(Fault fault)
                 }
             );
     }
+
+    private static SizeTerm Unmeasured(string path, ITypeSymbol type, string cause) =>
+        new(path, type, Bytes: null)
+        {
+            Obstacle =
+                $"has a '{type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}', {cause}. {CountByHand}",
+        };
 
     private static bool IsImmutableArray(ITypeSymbol type) => type.Name == nameof(ImmutableArray);
 
