@@ -1,3 +1,4 @@
+using System.Text;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -253,6 +254,24 @@ public sealed class AnnotationProblemTests
                 .AnalyzeAsync("TracksMemory(None) ; Log.Read")
                 .IdsAsync()
         );
+
+    [Theory]
+    [InlineData("0.8", "MT4002")]
+    [InlineData("0.9", "MT4001")]
+    public async Task NameInACodePage_NamesTheEncoding_AndACommentDoesNot(string level, string id)
+    {
+        var bytes = Encoding.Latin1.GetBytes("# Größe\nLendsMemory ; Größen.Get");
+
+        var found = await ContractCompilation
+            .Create("interface Größen { byte[] Get(); }")
+            .AnalyzeAsync(
+                [new TextFile(SharedFile, Encoding.UTF8.GetString(bytes))],
+                ProjectDir,
+                ("MemTraceAnalysisLevel", level)
+            );
+
+        Assert.Matches($"^{id}: .* Windows-1252 .* Save it as UTF-8.$", Assert.Single(found));
+    }
 
     [Fact]
     public void File_IsReadUpToTheLimit()

@@ -24,6 +24,7 @@ internal sealed record AnalysisLevel(string Name)
             WarnsOfLimits = true,
             ShortensPaths = true,
             FollowsCopiesInDelegates = true,
+            WarnsOfEncodings = true,
         },
     ];
 
@@ -43,6 +44,9 @@ internal sealed record AnalysisLevel(string Name)
 
     /// <summary>A delegate that gets payload and another buffer may copy one into the other.</summary>
     public bool FollowsCopiesInDelegates { get; private init; }
+
+    /// <summary>An annotation line that could not be decoded is always MT4001. Otherwise it can be MT4002, as a missing member is.</summary>
+    public bool WarnsOfEncodings { get; private init; }
 
     /// <summary>Null if there is no such level.</summary>
     public static AnalysisLevel? Named(string? name) =>

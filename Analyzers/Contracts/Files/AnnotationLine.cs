@@ -8,4 +8,8 @@ namespace MemTrace.Analyzers.Contracts;
 /// <param name="Annotation">What it says; null when it cannot be read.</param>
 /// <param name="Error">What was expected and is not there; null when it can be read.</param>
 /// <param name="Text">The line without its comment.</param>
-internal sealed record AnnotationLine(TextSpan Span, LinePositionSpan Position, MemoryAnnotation? Annotation, string? Error, string Text = "");
+internal sealed record AnnotationLine(TextSpan Span, LinePositionSpan Position, MemoryAnnotation? Annotation, string? Error, string Text = "")
+{
+    /// <summary>A decoder writes U+FFFD for bytes that are not UTF-8, such as an 'ö' in Windows-1252. No name can have that character.</summary>
+    public bool IsUndecodable => Text.Contains("\uFFFD");
+}

@@ -17,6 +17,9 @@ internal sealed record ProjectAnnotations(
     CancellableLazy<ILookup<string, (AnnotationLine Line, AnnotationProblem Problem)>> Problems
 )
 {
+    private const string WrongEncoding =
+        "The line has a character that is not valid UTF-8. The file may be in Windows-1252 or another code page. Save it as UTF-8";
+
     /// <summary>The project has set <c>MemTracePools</c>.</summary>
     public bool ChecksPools { get; init; }
 
@@ -87,7 +90,7 @@ internal sealed record ProjectAnnotations(
                 var problem = line.Problem;
                 if (problem is null)
                     resolver.Resolve(line.Line.Annotation!, out _, out problem);
-                return (line.Line, problem!);
+                return (line.Line, line.Line.IsUndecodable ? problem! with { Message = WrongEncoding } : problem!);
             }
         );
 
