@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Tests.Holders;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Map;
@@ -115,7 +116,7 @@ public sealed class MapBuilderTests
             HolderAnalysis.Run(SolutionHolders.Analyze([project]).NewGraph(HolderRun.Token), listsMinor: true),
             holder => holder.IsLimit
         );
-        Assert.Equal("1 cache, 2 holders: 1 uncounted, 1 minor.", MapOf(project).Summary);
+        Assert.Equal("1 cache, 1 holder: 1 uncounted. Also listed: 1 minor.", MapOf(project).Summary);
     }
 
     [Fact]
@@ -221,5 +222,47 @@ public sealed class MapBuilderTests
         Assert.Empty(new InitPlan([withOption]).LibraryCaches);
         Assert.True(result.IsAnnotated);
         Assert.Equal("MT1010", Assert.Single(result.Findings).Rule.Id);
+    }
+
+    [Fact]
+    public void Summary_HasTheNumbersOfACheck()
+    {
+        var library = Load(
+            "namespace Microsoft.Extensions.Caching.Distributed; public interface IDistributedCache { byte[] Get(string key); }",
+            "Microsoft.Extensions.Caching.Abstractions"
+        );
+        const string Reader = """
+            public class Reader(ICache cache, Microsoft.Extensions.Caching.Distributed.IDistributedCache files, EntryCache log)
+            {
+                byte[]? _last, _tag;
+                public long Length() => files.Get("a").Length + log.FirstIndex;
+                public void Read() => _last = cache.Bytes(0);
+                public void Tag() => _tag = cache.Bytes(0).AsSpan(0, 4).ToArray();
+            }
+            """;
+        var project = Load(HolderRun.Cache + Reader, "App", library);
+        project = project with
+        {
+            Options = new AddedSettings(checksPools: false, [], checksLibraryCaches: true).AddTo(project.Options),
+        };
+
+        var map = MapOf(project);
+
+        Assert.Equal(
+            "Checked 3 caches and 1 holder.",
+            CheckScope.Of([project], [], new SolutionHolders([project]).Count).Summary
+        );
+        Assert.Equal("3 caches, 1 holder: 1 uncounted. Also listed: 1 minor.", map.Summary);
+        Assert.Equal(["ICache", "EntryCache", "IDistributedCache"], map.Caches.Select(cache => cache.Name));
+    }
+
+    [Theory]
+    [MemberData(nameof(HolderProgramTests.Names), MemberType = typeof(HolderProgramTests))]
+    public void StoredProgram_HasAsManyHoldersAsInACheck(string name)
+    {
+        var compilation = HolderRun.Project("App", HolderProgramTests.Programs[name].PaddedSource);
+        LoadedProject project = new("App", Path.GetFullPath("/App/App.csproj"), compilation, AtLevel.Named("latest"));
+
+        Assert.Contains($", {new SolutionHolders([project]).Count} holder", MapOf(project).Summary);
     }
 }

@@ -40,8 +40,8 @@ internal sealed record CheckScope(
             ("reservations or owned objects", !checksPools && copies.Any(copy => !copy.IsCounter)),
         ];
         return new(
-            targets.SelectMany(ProjectCaches.AnnotatedCaches).Distinct().Count(),
-            targets.SelectMany(ProjectCaches.CheckedLibraryCaches).Distinct().Count(),
+            ProjectCaches.CountCaches(targets.SelectMany(ProjectCaches.AnnotatedSources)),
+            ProjectCaches.CountCaches(targets.SelectMany(ProjectCaches.LibrarySources)),
             holders,
             [.. others.Where(other => other.IsChecked).Select(other => other.Name)]
         );

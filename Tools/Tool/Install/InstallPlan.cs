@@ -87,8 +87,7 @@ internal sealed class InstallPlan
     private static bool IsTest(LoadedProject target) =>
         UnlinkedProject.Analyzed(target.Compilation, target.Options).IsTest;
 
-    private static bool SeesCache(LoadedProject target) =>
-        target.AnnotatedCaches().Any() || target.CheckedLibraryCaches().Any() || AwaitsEntryCache(target);
+    private static bool SeesCache(LoadedProject target) => target.Sources().Any() || AwaitsEntryCache(target);
 
     /// <summary>Code that uses <see cref="EntryCache"/> does not compile until it has the package.</summary>
     private static bool AwaitsEntryCache(LoadedProject target) =>

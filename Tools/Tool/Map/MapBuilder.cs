@@ -14,6 +14,9 @@ namespace MemTrace.Tool.Map;
 /// <summary>Runs the holder analysis on a solution, and groups the holders by their caches.</summary>
 internal static class MapBuilder
 {
+    private const string NoCache =
+        $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}";
+
     public static MemoryMap Build(CompiledSolution solution, string name, string folder) =>
         Build(solution, name, folder, out _);
 
@@ -22,19 +25,27 @@ internal static class MapBuilder
     {
         var input = MapInput.Of(solution.Targets);
         found = SolutionHolders.Analyze(input.Projects);
-        var map = Of(found, name, folder);
+        var map = Of(found, name, folder, [.. input.Projects.SelectMany(ProjectCaches.Sources)]);
+        string[] advice = map is { Caches: [], IsComplete: true } ? [.. input.ProposalNotes, NoCache] : [];
         return map with
         {
-            Notes = [.. solution.Notes, .. input.Notes, .. map.Notes],
+            Notes = [.. solution.Notes, .. input.Notes, .. input.ProposalNotes.Union(advice), .. map.Notes],
+            NotesWithoutCache = advice,
             IsComplete = solution.IsComplete && map.IsComplete,
         };
     }
 
-    public static MemoryMap Of(HolderFindings found, string name, string folder)
+    /// <summary>Each of the <paramref name="checkedSources"/> puts its cache on the map, also without a holder.</summary>
+    public static MemoryMap Of(
+        HolderFindings found,
+        string name = "",
+        string folder = "",
+        params ISymbol[] checkedSources
+    )
     {
         var (linked, holders) = (found.Projects, AllHolders.Of(found, out var failure));
         var collections = new CollectionFindings(found, linked.Projects, default);
-        var caches = CachesOf(linked, holders, new(found))
+        var caches = CachesOf(linked, holders, checkedSources, new(found))
             .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))
             .ThenByDescending(cache => cache.Holders.Count)
             .ThenBy(cache => cache.Name, StringComparer.Ordinal)
@@ -45,13 +56,10 @@ internal static class MapBuilder
             notes.Add($"The map has no collections of buffers: {reason}.");
         if (failure is not null)
             notes.Add($"The map lacks holders: {failure}.");
-        else if (caches.Count == 0)
-            notes.Add(
-                $"No cache of bytes is known. 'memtrace init' also lists unsure candidates, if there are any. {InitAdvice.HowToAnnotate}"
-            );
         return SingleListing.Of(
             new(name, folder, caches, [.. CountersOf(linked)], notes, (failure ?? collections.Failure) is null)
             {
+                CheckedCaches = ProjectCaches.CountCaches(checkedSources),
                 Collections = [.. CollectionsOf(collections)],
             }
         );
@@ -91,17 +99,20 @@ internal static class MapBuilder
     private static IEnumerable<MapCache> CachesOf(
         LinkedProjects linked,
         ImmutableArray<Holder> holders,
+        ISymbol[] checkedSources,
         HolderMapper mapper
     )
     {
         var stores = holders
             .SelectMany(holder => holder.Stores, (holder, store) => (Holder: holder, Store: store))
             .ToList();
-        var sources = OwnSources(linked).Concat(stores.Select(pair => pair.Store.Source));
-        var byCache = stores.ToLookup(pair => CacheOf(pair.Store.Source), SymbolEqualityComparer.Default);
-        return from members in sources.GroupBy(CacheOf, SymbolEqualityComparer.Default)
-            let cache = members.Key!
-            let described = byCache[cache]
+        var listed = OwnSources(linked)
+            .Concat(stores.Select(pair => pair.Store.Source))
+            .GroupBy(ProjectCaches.FullNameOfCache);
+        var byCache = stores.ToLookup(pair => ProjectCaches.FullNameOfCache(pair.Store.Source));
+        return from members in listed.UnionBy(checkedSources.GroupBy(ProjectCaches.FullNameOfCache), same => same.Key)
+            let cache = ProjectCaches.CacheOf(members.First())
+            let described = byCache[members.Key]
                 .OrderByDescending(pair => pair.Store.CanGrow && pair.Store.Verdict.State == pair.Holder.State)
                 .GroupBy(
                     pair => (pair.Holder.Kind, pair.Holder.Location),
@@ -149,13 +160,6 @@ internal static class MapBuilder
         )
             .Distinct()
             .OrderBy(counter => counter.Name, StringComparer.Ordinal);
-
-    private static ISymbol CacheOf(ISymbol source) =>
-        (
-            source is IMethodSymbol { IsExtensionMethod: true } extension
-                ? extension.Parameters[0].Type
-                : source.ContainingType
-        ).OriginalDefinition;
 
     private static SourceRange? PlaceOf(ISymbol symbol) => symbol.Locations.Select(SourceRange.Of).FirstOrDefault();
 }

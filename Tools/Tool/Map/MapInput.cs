@@ -8,7 +8,14 @@ using MemTrace.Tool.Reports;
 namespace MemTrace.Tool.Map;
 
 /// <summary>The projects with the annotations that the map uses: the user's, or else proposed ones.</summary>
-internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnlyList<string> Notes)
+/// <param name="Projects">With those annotations.</param>
+/// <param name="Notes">About the user's lines and settings.</param>
+/// <param name="ProposalNotes">Says that the annotations are proposed ones.</param>
+internal sealed record MapInput(
+    IReadOnlyList<LoadedProject> Projects,
+    IReadOnlyList<string> Notes,
+    IReadOnlyList<string> ProposalNotes
+)
 {
     public static MapInput Of(IReadOnlyList<LoadedProject> projects)
     {
@@ -16,7 +23,8 @@ internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnly
         if (projects.Any(project => project.HasOwnAnnotations()))
             return new(
                 projects,
-                [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))]
+                [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))],
+                []
             );
 
         var plan = new InitPlan(projects);
@@ -27,7 +35,8 @@ internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnly
             + (unsure > 0 ? $" That command also lists {Words.Count(unsure, "unsure line")}." : "");
         return new(
             [.. projects.Select(project => plan.ApplyTo(project with { Options = libraries.AddTo(project.Options) }))],
-            [.. wrongLines, note]
+            [.. wrongLines],
+            [note]
         );
     }
 
@@ -35,6 +44,8 @@ internal sealed record MapInput(IReadOnlyList<LoadedProject> Projects, IReadOnly
     private static IEnumerable<string> WrongLines(LoadedProject project) =>
         from file in SharedAnalysis.Of(project.Compilation, project.Options).Annotations(default).Problems.Get(default)
         from wrong in file
-        where wrong.Problem.Kind is not (AnnotationProblemKind.Unused or AnnotationProblemKind.MayExistElsewhere)
+        where
+            wrong.Line.IsUndecodable
+            || wrong.Problem.Kind is not (AnnotationProblemKind.Unused or AnnotationProblemKind.MayExistElsewhere)
         select $"{project.Name}: {Path.GetFileName(file.Key)}({wrong.Line.Position.Start.Line + 1}): {wrong.Problem}";
 }

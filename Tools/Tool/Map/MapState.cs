@@ -79,4 +79,6 @@ internal sealed record MapState(int Rank, string Name, string Meaning, string Co
     public string NextStep { get; private init; } = "There is nothing to do.";
 
     public bool NeedsAttention => Rank <= Undecided.Rank;
+
+    public bool NeedsCount => Rank <= Counted.Rank;
 }

@@ -36,15 +36,28 @@ internal sealed record MemoryMap(
     public IEnumerable<KeyValuePair<MapState, int>> Totals =>
         Caches.SelectMany(cache => cache.Holders).CountBy(holder => holder.State).OrderBy(total => total.Key.Rank);
 
-    /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c></summary>
-    public string Summary =>
-        $"{Words.Count(Caches.Count, "cache")}, {Words.Count(Totals.Sum(total => total.Value), "holder")}"
-        + Breakdown(Totals)
-        + (
-            Collections.Count > 0
-                ? $" {Words.Count(Collections.Count, "collection")} of buffers{Breakdown(Collections.CountBy(place => place.State))}"
-                : ""
-        );
+    /// <summary>The number of caches that a check gives. An entry that lends its bytes has a list too, but is no cache.</summary>
+    public int CheckedCaches { get; init; } = Caches.Count;
+
+    /// <summary>Those of the notes that only say how to annotate a cache, because there is none.</summary>
+    public IReadOnlyList<string> NotesWithoutCache { get; init; } = [];
+
+    /// <summary>Such as <c>1 cache, 3 holders: 2 uncounted, 1 counted.</c> As in a check, the number has only the holders that need a count.</summary>
+    public string Summary
+    {
+        get
+        {
+            var byNeed = Totals.ToLookup(total => total.Key.NeedsCount);
+            return $"{Words.Count(CheckedCaches, "cache")}, {Words.Count(byNeed[true].Sum(total => total.Value), "holder")}"
+                + Breakdown(byNeed[true])
+                + (byNeed[false].Any() ? $" Also listed{Breakdown(byNeed[false])}" : "")
+                + (
+                    Collections.Count > 0
+                        ? $" {Words.Count(Collections.Count, "collection")} of buffers{Breakdown(Collections.CountBy(place => place.State))}"
+                        : ""
+                );
+        }
+    }
 
     public string PositionOf(SourceRange? place) => place?.PositionFrom(Folder) ?? "in a library";
 

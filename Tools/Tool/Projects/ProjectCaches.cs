@@ -12,7 +12,7 @@ namespace MemTrace.Tool.Projects;
 /// <summary>The annotations and caches that a project really has.</summary>
 /// <remarks>
 /// A reference alone says nothing: each project with the runtime sees <see cref="EntryCache"/> and its attributes, and each web project
-/// sees <c>IMemoryCache</c>. So such a cache counts only if the source names it. Caches are given by the full names of their types.
+/// sees <c>IMemoryCache</c>. So such a cache counts only if the source names it.
 /// </remarks>
 internal static class ProjectCaches
 {
@@ -23,17 +23,35 @@ internal static class ProjectCaches
         ContractsWithoutPools(project) is { } contracts
         && (!contracts.Sites.IsEmpty || MembersOfUser(contracts).Any() || UsesEntryCache(project.Compilation));
 
-    /// <summary>The caches that it sees annotations for, in itself and in its references.</summary>
-    public static IEnumerable<string> AnnotatedCaches(this LoadedProject project)
+    /// <summary>The members that return the bytes of a checked cache.</summary>
+    public static IEnumerable<ISymbol> Sources(this LoadedProject project) =>
+        project.AnnotatedSources().Concat(project.LibrarySources());
+
+    /// <summary>A cache that several projects see is one.</summary>
+    public static int CountCaches(IEnumerable<ISymbol> sources) => sources.DistinctBy(FullNameOfCache).Count();
+
+    public static string FullNameOfCache(ISymbol source) => CacheOf(source).ToDisplayString();
+
+    public static ITypeSymbol CacheOf(ISymbol source) =>
+        source switch
+        {
+            IMethodSymbol { IsExtensionMethod: true } extension => extension.Parameters[0].Type.OriginalDefinition,
+            INamedTypeSymbol delegateType => delegateType.OriginalDefinition,
+            _ => source.ContainingType.OriginalDefinition,
+        };
+
+    /// <summary>The sources that it sees annotations for, in itself and in its references.</summary>
+    public static IEnumerable<ISymbol> AnnotatedSources(this LoadedProject project)
     {
         if (ContractsWithoutPools(project) is not { } contracts)
             return [];
 
+        var entryCache = project.Compilation.GetTypeByMetadataName(typeof(EntryCache).FullName!);
+
         // An implementation is the same cache as its annotated interface.
-        var caches = MembersOfUser(contracts)
-            .Where(member => ReturnsCachedBytes(member) && !BaseMembers.Of(member).Any(ReturnsCachedBytes))
-            .Select(member => CacheOf(member).OriginalDefinition.ToDisplayString());
-        return UsesEntryCache(project.Compilation) ? caches.Append(typeof(EntryCache).FullName!) : caches;
+        return MembersOfUser(contracts)
+            .Concat(UsesEntryCache(project.Compilation) ? entryCache?.GetMembers() ?? [] : [])
+            .Where(member => ReturnsCachedBytes(member) && !BaseMembers.Of(member).Any(ReturnsCachedBytes));
 
         // A copy or an entry can lend too, and is no cache.
         bool ReturnsCachedBytes(ISymbol member) =>
@@ -41,11 +59,12 @@ internal static class ProjectCaches
             && (OwnCache.Tracks(contract) || (OwnCache.Lends(contract) && contracts.IsOfCache(member)));
     }
 
-    /// <summary>The library caches that it uses. Empty without <c>MemTraceLibraryCaches</c>.</summary>
-    public static IEnumerable<string> CheckedLibraryCaches(this LoadedProject project) =>
+    /// <summary>The sources of the library caches that it uses. Empty without <c>MemTraceLibraryCaches</c>.</summary>
+    public static IEnumerable<ISymbol> LibrarySources(this LoadedProject project) =>
         BuildProperties.ChecksLibraryCaches(project.Options)
             ? LibraryCachesIn(project.Compilation, project.Compilation.SyntaxTrees)
-                .Select(cache => cache.ToDisplayString())
+                .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default)
+                .SelectMany(cache => cache.GetMembers().OfType<IMethodSymbol>().Where(LibraryCaches.Retrieves))
             : [];
 
     /// <summary>The types of cache libraries that these files name, once for each mention.</summary>
@@ -85,12 +104,4 @@ internal static class ProjectCaches
         contracts.Members.Where(member =>
             !KnownAssemblies.IsRuntime(member.ContainingAssembly.Name) || contracts.IsAnnotated(member)
         );
-
-    private static ITypeSymbol CacheOf(ISymbol member) =>
-        member switch
-        {
-            IMethodSymbol { IsExtensionMethod: true } extension => extension.Parameters[0].Type,
-            INamedTypeSymbol delegateType => delegateType,
-            _ => member.ContainingType,
-        };
 }
