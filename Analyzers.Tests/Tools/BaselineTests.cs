@@ -71,6 +71,16 @@ public sealed class BaselineTests : IDisposable
     }
 
     [Fact]
+    public async Task The_total_says_how_many_warnings_were_added()
+    {
+        Assert.StartsWith(
+            "2 warnings added to the baseline, 0 left, ",
+            Words.Total(Write(await LeaksAsync("net10.0", "A", "B")))
+        );
+        Assert.StartsWith("0 warnings, ", Words.Total(Write(await LeaksAsync("net10.0", "A", "B"))));
+    }
+
+    [Fact]
     public async Task Drops_fixed_entries_keeps_justifications_and_deletes_an_empty_file()
     {
         Write(await LeaksAsync("net10.0", "A", "B"));

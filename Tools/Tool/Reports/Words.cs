@@ -37,11 +37,14 @@ internal static class Words
     public static string Total(SolutionResult result)
     {
         var shown = result.Shown(listsUndecided: false).ToLookup(finding => finding.Severity);
+        var warnings = shown[DiagnosticSeverity.Warning].Count();
         var suppressed = result.Findings.Count(finding => finding.IsSuppressed);
         string?[] findings =
         [
             shown.Contains(DiagnosticSeverity.Error) ? Count(shown[DiagnosticSeverity.Error].Count(), "error") : null,
-            Count(shown[DiagnosticSeverity.Warning].Count(), "warning"),
+            result.Accepted.Count > 0
+                ? $"{Count(result.Accepted.Count, "warning")} added to the baseline, {warnings} left"
+                : Count(warnings, "warning"),
             Count(shown[DiagnosticSeverity.Info].Count(), "suggestion"),
             suppressed > 0 ? $"{suppressed} suppressed" : null,
         ];
