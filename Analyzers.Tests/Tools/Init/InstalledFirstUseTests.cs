@@ -26,9 +26,11 @@ public sealed class InstalledFirstUseTests(InstalledTool tool)
         );
 
         Assert.Matches(
-            @"Skipped Demo.*\nTaken for tests.*: Engine\..*\nNo checked project reads",
+            @"Skipped Demo.*\nNo checked project reads.*\nTaken for tests.*: Engine\.",
             await tool.MemTraceAsync(0, "init", "Parts")
         );
+        Assert.DoesNotContain("Taken for tests", await tool.MemTraceAsync(0, "map", "Parts", "--no-restore"));
+        Assert.DoesNotContain("Taken for tests", await tool.MemTraceAsync(2, "check", "Parts", "--no-restore"));
         Assert.Contains(
             "Added 1 line",
             await tool.MemTraceAsync(0, "init", "Parts", "--no-restore", "-p:IsTestProject=false")

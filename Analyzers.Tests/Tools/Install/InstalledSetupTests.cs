@@ -68,6 +68,23 @@ public sealed class InstalledSetupTests(InstalledTool tool)
     }
 
     [Fact]
+    public async Task ProjectsThatAreNotSelected_GetNewLockFiles_OrAreNamed()
+    {
+        tool.WriteProject("Locked/Chosen");
+        tool.Write("Locked/Chosen/Code.cs", CacheSources.PageCache);
+        tool.WriteProject("Locked/Other", "<RestorePackagesWithLockFile>true</RestorePackagesWithLockFile>");
+        tool.WriteProject("Locked/Broken", "<TargetFramework>unknown</TargetFramework>");
+        tool.WriteSolution("Locked");
+        await tool.DotNetAsync(0, "restore", "Locked/Other");
+
+        var output = await tool.MemTraceAsync(0, "init", "Locked", "--install", "--project", "Chosen");
+
+        Assert.Contains("Broken does not restore.", output);
+        Assert.Contains("MemTrace", File.ReadAllText(tool.PathOf("Locked/Other/packages.lock.json")));
+        await tool.DotNetAsync(0, "restore", "Locked/Other", "--locked-mode");
+    }
+
+    [Fact]
     public async Task WithoutASourceForThePackage_NothingIsChanged()
     {
         // The package cache of the fixture may have the package already.

@@ -40,8 +40,6 @@ internal sealed class SetupNotes(string solutionFolder)
             yield return note;
         if (_overridden.Count > 0)
             yield return $"Checked although MemTraceAnalysisMode is None: {string.Join(", ", _overridden)}.";
-        foreach (var note in scope is null ? [] : IgnoredInput.TestProjects(_projects))
-            yield return note;
         if (scope is not null && _lackingCache.Count > 0)
             yield return $"These projects set MemTraceRequiresCache and have no annotated cache, so the gate fails with MT4004: {string.Join(", ", _lackingCache)}.";
 

@@ -83,6 +83,7 @@ internal sealed class InitCommand : Command, IHasHelp
             .. InitAdvice.Changes(plan, folder, isDryRun),
             .. InitAdvice.AboutLibraries(plan.LibraryCaches),
             .. compiled.Notes,
+            .. IgnoredInput.TestProjects(compiled.Targets),
             .. InitAdvice.NextCommands(plan, _load.Repeat(parsed), isDryRun),
         ]);
         return compiled.IsComplete ? ExitCode.Success : ExitCode.NotChecked;
@@ -105,6 +106,7 @@ internal sealed class InitCommand : Command, IHasHelp
             throw new BadInputException(InstallAdvice.FailedRestore(problems, folder, hasSource: feed is not null));
         }
 
+        var unrestored = isDryRun || install.Changes is [] ? [] : await solution.RestoreOthersAsync();
         _terminal.HideProgress();
         var next =
             !install.HasCache ? InstallAdvice.WithoutCache(plan)
@@ -114,7 +116,11 @@ internal sealed class InitCommand : Command, IHasHelp
             .. InitAdvice.Changes(plan, folder, isDryRun),
             .. InitAdvice.AboutLibraries(install.TurnsOnLibraryCaches ? [] : plan.LibraryCaches),
             .. compiled.Notes,
+            .. IgnoredInput.TestProjects(compiled.Targets),
             .. InstallAdvice.Changes(install, folder, isDryRun),
+            .. unrestored.Select(project =>
+                $"{project.Name} does not restore. If it has a lock file, update that with 'dotnet restore --force-evaluate'."
+            ),
             .. next,
         ]);
         return install.HasCache ? ExitCode.Success : ExitCode.Findings;

@@ -48,7 +48,6 @@ internal sealed record CompiledSolution(
             .. solution
                 .Projects.Where(project => project.SkipReason is not null)
                 .Select(project => $"Skipped {project.Name}: {project.SkipReason}."),
-            .. IgnoredInput.TestProjects(targets),
             .. IgnoredInput.AnnotationFiles(targets, solution.File.Folder),
         ];
         return new(targets, [.. notes.OfType<string>()], problems.Count == 0);

@@ -76,6 +76,20 @@ internal sealed class LoadedSolution : IDisposable
         return [.. projects.SelectMany(project => project.Problems)];
     }
 
+    /// <summary>The same for the projects that are skipped or not selected. They get the packages too, so their lock files must change.</summary>
+    /// <returns>Those that do not restore. That is no failure, because it may be why the user has left them out.</returns>
+    public async Task<List<SolutionProject>> RestoreOthersAsync()
+    {
+        var others = ProjectFiles
+            .Except(Projects.Where(project => project.SkipReason is null).Select(project => project.Path))
+            .Select(path => new SolutionProject(path))
+            .Where(project => _options.Restores && (InputFile.IsProject(project.Path) || project.IsFSharpOrVisualBasic))
+            .ToList();
+        foreach (var project in others)
+            await RestoreAsync([project], Sdk.RestoreUnlockedAsync);
+        return others.FindAll(project => project.Problems.Count > 0);
+    }
+
     public void Dispose()
     {
         _workspace.Dispose();
