@@ -104,6 +104,36 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Contains("Why it is not shown here: all callers are known", text);
     }
 
+    [Theory]
+    [InlineData("_bytes", "'Cache._bytes': It is a counter.", "explain Cache.Put.")]
+    [InlineData("Cache._pages", "It is a part of a cache.", "explain Cache.Get.")]
+    [InlineData("_name", "No bytes of a known cache are seen to get here.")]
+    [InlineData("Title", "No bytes of a known cache are seen to get here.")]
+    [InlineData("_scratch", "Nothing counts the bytes here.", "explain Sender.Grow.")]
+    public async Task Answers_for_any_field(string name, params string[] parts)
+    {
+        const string Fields = """
+            public sealed class Cache
+            {
+                private readonly Dictionary<int, byte[]> _pages = [];
+                [CountsMemory] private long _bytes;
+                [LendsMemory(GrowingOnly = true)] public byte[] Get(int id) => _pages[id];
+                public void Put(int id, byte[] page) { _pages.Add(id, page); _bytes += page.Length; }
+            }
+            public sealed class Sender
+            {
+                private readonly string _name = "";
+                private readonly List<byte[]> _scratch = [];
+                public string Title { get; set; } = "";
+                public void Grow() => _scratch.Add(new byte[4096]);
+            }
+            """;
+
+        var text = await Explain(Fields, name, exitCode: 0);
+
+        Assert.All(parts, part => Assert.Contains(part, text));
+    }
+
     [Fact]
     public async Task Prints_each_overload_and_no_findings_of_other_methods()
     {
@@ -155,7 +185,10 @@ public sealed class ExplainCommandTests : IDisposable
 
     [Theory]
     [InlineData(null, "Cannot read")]
-    [InlineData("class C { void A() { } void B() { } }", "no method 'M' with a body. Its methods: A, B.")]
+    [InlineData(
+        "class C { void A() { } void B() { } }",
+        "no field 'M', and no such method with a body. Its methods: A, B."
+    )]
     [InlineData("class C { int M() => x; }", "(1,22): error CS0103")]
     public async Task Says_what_is_wrong_with_the_file(string? source, string message) =>
         Assert.Contains(message, await Explain(source, "M", exitCode: 1));

@@ -160,7 +160,7 @@ public sealed class ExplanationTests
     private static string Explain(LoadedProject project, SyntaxNode declaration, IMethodSymbol method)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        Explanation.Of(project, declaration, method, isBrief: true).Write(new([]), output);
+        Explanation.Of(project, declaration, method, isBrief: true).Write(HolderSection.Of([]), output);
         return output.ToString();
     }
 }

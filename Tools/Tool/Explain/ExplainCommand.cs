@@ -54,13 +54,16 @@ internal static class ExplainCommand
         }
 
         var holders = HolderSection.Of(projects);
-        var hasHolders = holders.WriteNamed(name, output);
+        var hasField =
+            holders.WriteNamed(name, output) || (explanations is [] && FieldSection.Write(holders.Found, name, output));
         explanations.ForEach(explanation => explanation.Write(holders, output));
         output.Write(costs);
         if (failedLoad is not null)
             throw failedLoad;
-        if (explanations.Count == 0 && !hasHolders)
-            throw new BadInputException($"'{path}' has no method '{name}' with a body.{Suggestions(others, name)}");
+        if (explanations.Count == 0 && !hasField)
+            throw new BadInputException(
+                $"'{path}' has no field '{name}', and no such method with a body.{Suggestions(others, name)}"
+            );
 
         void Explain(LoadedProject project)
         {

@@ -9,14 +9,20 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Explain;
 
 /// <summary>Prints the state of a holder and the reason for it, with the chain of each store.</summary>
+/// <param name="found">The analysis.</param>
 /// <param name="holders">Those of the whole solution.</param>
 /// <param name="failure">Why holders are missing. Null if the analysis has not failed.</param>
-internal sealed class HolderSection(IReadOnlyList<Holder> holders, string? failure = null)
+internal sealed class HolderSection(HolderFindings found, IReadOnlyList<Holder> holders, string? failure)
 {
+    public HolderFindings Found => found;
+
     private IEnumerable<string> Warning => failure is null ? [] : [$"Holders may be missing: {failure}."];
 
-    public static HolderSection Of(IEnumerable<LoadedProject> projects) =>
-        new(AllHolders.Of(SolutionHolders.Analyze([.. projects]), out var failure), failure);
+    public static HolderSection Of(IEnumerable<LoadedProject> projects)
+    {
+        var found = SolutionHolders.Analyze([.. projects]);
+        return new(found, AllHolders.Of(found, out var failure), failure);
+    }
 
     /// <summary>Prints the fields with the name. Returns whether there is one.</summary>
     public bool WriteNamed(string name, TextWriter output)

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Measuring.Source;
@@ -9,13 +8,9 @@ namespace MemTrace.Tool.Fixing.Registering;
 /// <summary>Finds the fields that a stored report names, in the source as it is now.</summary>
 internal sealed class MeasuredHolders(LinkedProjects linked)
 {
-    private readonly ILookup<string, ISymbol> _fields = (
-        from project in linked.Projects
-        from type in ShapeTable.TypesIn(project.Compilation.Assembly.GlobalNamespace)
-        from member in type.GetMembers()
-        where member is IFieldSymbol or IEventSymbol
-        select PlaceSymbols.AsWritten(member)
-    ).ToLookup(PlaceNames.Full);
+    private readonly ILookup<string, ISymbol> _fields = linked
+        .Projects.SelectMany(PlaceSymbols.FieldsIn)
+        .ToLookup(PlaceNames.Full);
 
     public IEnumerable<MeasuredHolder> Of(StoredRow row) =>
         row.Holders.Select(

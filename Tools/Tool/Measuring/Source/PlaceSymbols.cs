@@ -20,6 +20,12 @@ internal sealed class PlaceSymbols(LinkedProjects linked)
     public static ISymbol AsWritten(ISymbol member) =>
         AccessSlot.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member).Field!;
 
+    public static IEnumerable<ISymbol> FieldsIn(SourceProject project) =>
+        from type in ShapeTable.TypesIn(project.Compilation.Assembly.GlobalNamespace)
+        from member in type.GetMembers()
+        where member is IFieldSymbol or IEventSymbol
+        select AsWritten(member);
+
     /// <summary>Null if the source has changed since the program was built.</summary>
     public INamedTypeSymbol? TypeOf(Place place) =>
         _projects[place.Assembly]

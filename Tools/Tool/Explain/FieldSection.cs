@@ -1,0 +1,44 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Tool.Map;
+using MemTrace.Tool.Measuring.Source;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.Tool.Explain;
+
+/// <summary>Answers for a field that is no holder: a counter, the storage of a cache, a collection of buffers, or any other.</summary>
+internal static class FieldSection
+{
+    /// <summary>Prints the fields with the name. Returns whether there is one.</summary>
+    public static bool Write(HolderFindings found, string name, TextWriter output)
+    {
+        var states = new Lazy<FieldStates>(() => new(MapBuilder.Of(found), found.NewGraph(default)));
+        List<string> answers =
+        [
+            .. from project in found.Projects.Projects
+            from field in PlaceSymbols.FieldsIn(project)
+            where NamedMembers.Matches(field, field.Name, name)
+            let answer = project.ContractOf(field).Counts
+                ? "It is a counter. It is checked in the methods that change it or its collections."
+                : Describe(states.Value.Of(field))
+            from line in UsersOf(field, project.Compilation).Prepend($"'{MemberWords.Of(field)}': {answer}")
+            select line,
+        ];
+        output.WriteSection("Answer", answers);
+        return answers.Count > 0;
+    }
+
+    private static string Describe(FieldState field) =>
+        $"{field.State.Meaning} {field.OnMap?.Stores[0].Reason}".TrimEnd();
+
+    private static IEnumerable<string> UsersOf(ISymbol field, Compilation project) =>
+        (
+            from member in NamedMembers.In(project)
+            from use in member.Declaration.DescendantNodes().OfType<IdentifierNameSyntax>()
+            where use.Identifier.ValueText == field.Name
+            where SymbolFacts.Same(project.GetSemanticModel(use.SyntaxTree).GetSymbolInfo(use).Symbol, field)
+            select $"  For its use there, explain {member.Method.ContainingType.Name}.{NamedMembers.NameOf(member.Method)}."
+        ).Distinct();
+}
