@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring;
+using MemTrace.Tool.Measuring.Dumps;
 using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Measuring.Snapshots;
 using MemTrace.Tool.Projects;
@@ -122,6 +123,34 @@ public sealed partial class DumpTests
         Assert.Equal(1_000_000, report.Rows.SelectMany(row => row.Counters).Single().Bytes);
         Assert.Null(report.Doubt);
         Assert.DoesNotContain(Secret, JsonHeapReport.Render(report) + new HtmlHeapReport(report).Render());
+    }
+
+    [Theory]
+    [InlineData("0")]
+    [InlineData("1")]
+    public async Task MemoryThatGarbageHasLeft_BelongsToTheManagedHeap(string usesServerGc)
+    {
+        const string Churning = """
+            var kept = Enumerable.Range(0, 4000).Select(_ => Enumerable.Repeat((byte)1, 50_000).ToArray()).ToArray();
+            Array.Clear(kept, 400, 3600);
+            GC.Collect(2, GCCollectionMode.Forced, blocking: true, compacting: true);
+            Console.WriteLine(GC.GetGCMemoryInfo().TotalCommittedBytes);
+            Console.ReadLine();
+            GC.KeepAlive(kept);
+            """;
+        using var program = new TestProgram(Churning);
+        var (process, line) = await program.StartAsync(
+            ("DOTNET_gcServer", usesServerGc),
+            ("DOTNET_GCRetainVM", "1"),
+            ("DOTNET_GCgen0size", "10000000")
+        );
+
+        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        var content = DumpContent.Read(snapshot.Dump, new HashSet<string>(), _ => false, s_silent);
+
+        Assert.InRange(content.Graph.LiveBytes, 20_000_000, Number(line) / 4);
+        Assert.InRange(content.CommittedBytes, Number(line) * 0.9, Number(line) * 1.1);
+        Assert.Empty(HeapRemarks.About(content with { ProcessBytes = snapshot.ProcessBytes }));
     }
 
     [Fact]

@@ -91,6 +91,29 @@ public sealed class HeapReportTests
     }
 
     [Fact]
+    public void AcceptedRow_SaysThatNothingCountsIt()
+    {
+        var report = ReportWith("#pragma warning disable MT1010\n" + Source, out _);
+
+        Assert.Contains(
+            "accepted   History.Seen (nothing is seen to count it)",
+            new TextHeapReport(report, hasColors: false).Render()
+        );
+        Assert.Contains("nothing is seen to count it", new HtmlHeapReport(report).Render());
+        Assert.Equal("accepted", (string?)JsonNode.Parse(JsonHeapReport.Render(report))!["rows"]![0]!["state"]);
+    }
+
+    [Theory]
+    [InlineData("public class Orders;", 2, 0)]
+    [InlineData(CacheSources.PageCache, 1, 1)]
+    public void NotesOnAnnotations_AreOnlyForASolutionWithACache(string source, int onMap, int inReport)
+    {
+        var report = ReportWith(source, out var map);
+
+        Assert.Equal((onMap, inReport), (map.Notes.Count, report.Map.Notes.Count));
+    }
+
+    [Fact]
     public void Json_KeepsItsStoredFormat()
     {
         var json = JsonNode.Parse(JsonHeapReport.Render(Report()))!;
@@ -250,4 +273,10 @@ public sealed class HeapReportTests
         s_join.Value(
             new(_heap.ToGraph()) { Counters = CounterOf(counter), Traces = [new(IsDefault: true, 7_900_000)] }
         );
+
+    private HeapReport ReportWith(string source, out MemoryMap map)
+    {
+        map = MapBuilder.Build(new([CacheSources.Load(source)], [], IsComplete: true), "Shop", "/", out var found);
+        return Measurement.Of(new DumpContent(_heap.ToGraph()), map, found);
+    }
 }

@@ -13,6 +13,7 @@ public sealed class MeasureErrorTests : IDisposable
     {
         _folder.Write("All.slnx", "<Solution />");
         _folder.Write("text.dmp", new string('x', 1000));
+        _folder.Write("heap.gcdump", "\u0014\0\0\0!FastSerialization.1");
         _folder.Write("empty.dmp", "");
         _folder.Write("cut.dmp", "\u007FELF\u0002\u0001");
         _folder.Write("foreign.json", """{ "name": "package" }""");
@@ -32,6 +33,7 @@ public sealed class MeasureErrorTests : IDisposable
     [InlineData("measure ~ --dump ~/missing.dmp", "Cannot read")]
     [InlineData("measure ~ --dump ~", "It is a folder")]
     [InlineData("measure ~ --dump ~/text.dmp", "is no memory dump")]
+    [InlineData("measure ~ --dump ~/heap.gcdump", "Take a dump with 'dotnet-dump collect --type Heap'")]
     [InlineData("measure ~ --dump ~/empty.dmp", "is no memory dump")]
     [InlineData("measure ~ --dump ~/cut.dmp", "is cut off")]
     [InlineData("measure ~ --dump ~/text.dmp --output ~/./text.dmp", "--output names the dump")]
@@ -61,6 +63,19 @@ public sealed class MeasureErrorTests : IDisposable
 
         Assert.Contains(cause, await ErrorOfAsync("fix ~ --measured ~/report.json"));
     }
+
+    [Theory]
+    [InlineData("abc")]
+    [InlineData("99999999999")]
+    public async Task ProcessIdThatIsNoNumber_GetsPlainWords(string id) =>
+        Assert.EndsWith(
+            $"\n--process-id: '{id}' is no process id. Give its number, or use --name.\n",
+            await ToolRun.OutputAsync(
+                (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
+                ["measure", "--process-id", id],
+                exitCode: 2
+            )
+        );
 
     [Fact]
     public async Task ProcessWithoutDotNet_IsRefused()

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Globalization;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring;
 using MemTrace.Tool.Measuring.Reports;
@@ -20,6 +22,7 @@ internal sealed class MeasureCommand : Command, IHasHelp
     {
         Description = "Measure the process with this id. It is paused for the snapshot.",
         HelpName = "N",
+        CustomParser = ParseProcessId,
     };
     private readonly Option<string> _name = new("--name")
     {
@@ -135,6 +138,16 @@ internal sealed class MeasureCommand : Command, IHasHelp
                 ".html" => Format.Html,
                 _ => Format.Text,
             };
+
+    /// <summary>The parser's own message names the type of the option.</summary>
+    private static int? ParseProcessId(ArgumentResult argument)
+    {
+        var text = argument.Tokens[0].Value;
+        if (int.TryParse(text, CultureInfo.InvariantCulture, out var id))
+            return id;
+        argument.AddError($"'{text}' is no process id. Give its number, or use --name.");
+        return null;
+    }
 
     private static void PrepareOutput(string file, string? dump)
     {

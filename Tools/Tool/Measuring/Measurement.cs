@@ -24,7 +24,10 @@ internal static class Measurement
             return Of(Read(snapshot, symbols.Assemblies, symbols.IsCounter, terminal), map, found);
         var note =
             $"The program has no assembly of '{map.Name}', so this report uses no source. Its own solution {SourceAdds}";
-        return WithoutSource(ReadWithoutSource(snapshot, terminal), map.IsComplete ? [note] : [.. map.Notes, note]);
+        return WithoutSource(
+            ReadWithoutSource(snapshot, terminal),
+            map.IsComplete ? [note] : [.. ForHeap(map).Notes, note]
+        );
     }
 
     /// <inheritdoc cref="Of(Snapshot, MemoryMap, HolderFindings, Terminal)"/>
@@ -46,8 +49,15 @@ internal static class Measurement
         var (symbols, fields) = (new PlaceSymbols(found.Projects), new FieldStates(map, found.NewGraph(default)));
         var holders = new SourceHolders(map, symbols, fields, content.Counters);
         var claims = HeapClaims.Of(content.Graph, place => holders.At(place).Role);
-        return HeapReportBuilder.Build(content, claims, holders.At, map);
+        return HeapReportBuilder.Build(content, claims, holders.At, ForHeap(map));
     }
+
+    /// <summary>A measurement needs no cache, so it does not ask for one.</summary>
+    private static MemoryMap ForHeap(MemoryMap map) =>
+        map with
+        {
+            Notes = [.. map.Notes.Except(map.NotesWithoutCache)],
+        };
 
     private static DumpContent ReadWithoutSource(Snapshot snapshot, Terminal terminal) =>
         Read(snapshot, snapshot.Dump.Read(() => ProgramAssemblies.In(snapshot.Dump.Runtime)), _ => false, terminal);

@@ -1,6 +1,7 @@
 using MemTrace.Tool.Measuring.Graph;
 using MemTrace.Tool.Measuring.Snapshots;
 using MemTrace.Tool.Projects;
+using Microsoft.Diagnostics.Runtime;
 
 namespace MemTrace.Tool.Measuring.Dumps;
 
@@ -21,7 +22,7 @@ internal sealed record DumpContent(HeapGraph Graph)
     /// <summary>The name of the class whose finalizer is running, or null.</summary>
     public string? RunningFinalizer { get; init; }
 
-    /// <summary>The memory of the collected heap, with its garbage and its free space.</summary>
+    /// <summary>The memory that the collector has committed, with garbage and free space.</summary>
     public long CommittedBytes { get; init; }
 
     /// <summary>The resident size of the process. Null for a given dump.</summary>
@@ -72,7 +73,22 @@ internal sealed record DumpContent(HeapGraph Graph)
                 UnreachedBytes = OldObjects.UnreachedBytes(runtime.Heap, memory, layouts, reader.IsLive),
                 HasRunningThread = roots.HasRunningThread,
                 RunningFinalizer = roots.RunningFinalizer is { } type ? names.Of(type) : null,
-                CommittedBytes = runtime.Heap.Segments.Sum(segment => (long)segment.CommittedMemory.Length),
+                CommittedBytes = CommittedIn(runtime),
             };
         });
+
+    /// <summary>A region that had only garbage is no segment any more, but the collector keeps its memory for new objects.</summary>
+    private static long CommittedIn(ClrRuntime runtime) =>
+        runtime.Heap.Segments.Sum(segment => (long)segment.CommittedMemory.Length)
+        + runtime
+            .EnumerateClrNativeHeaps()
+            .Where(part =>
+                part.Kind
+                    is NativeHeapKind.GCFreeRegion
+                        or NativeHeapKind.GCFreeGlobalRegion
+                        or NativeHeapKind.GCFreeGlobalHugeRegion
+                        or NativeHeapKind.GCFreeSohSegment
+                        or NativeHeapKind.GCFreeUohSegment
+            )
+            .Sum(part => (long)part.MemoryRange.Length);
 }

@@ -92,9 +92,11 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
         }
     }
 
-    /// <summary>Such as <c>counter: 8.4</c> or <c>counter: 0.0, too low</c>. Empty if the row has none.</summary>
+    /// <summary>Such as <c>counter: 8.4</c> or <c>counter: 0.0, too low</c>. Empty if the row has none, unless its state could pass for a count.</summary>
     public string CounterTextOf(HeapRow row) =>
-        row.Counters.Any() ? $"counter: {string.Join(", ", row.Counters.Select(TextOf))}" : "";
+        row.Counters.Any() ? $"counter: {string.Join(", ", row.Counters.Select(TextOf))}"
+        : row.State == MapState.Accepted ? "nothing is seen to count it"
+        : "";
 
     /// <summary>Null if the counter is near the bytes of its fields.</summary>
     public WrongCounter? FaultOf(CounterValue counter) => WrongCounters.FirstOrDefault(one => one.Counter == counter);

@@ -145,7 +145,9 @@ internal sealed record StoredReport(int Version, long LiveBytes, IReadOnlyList<S
     [JsonIgnore]
     public bool IsValid =>
         LiveBytes > 0
-        && Rows.All(row => row is { Bytes: >= 0, Holders.Count: > 0 } && row.Holders.All(name => name is not null));
+        && Rows.All(row =>
+            row is { Bytes: >= 0, CachedBytes: >= 0, Holders.Count: > 0 } && row.Holders.All(name => name is not null)
+        );
 }
 
 internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long CachedBytes = 0, string? State = null)

@@ -9,6 +9,8 @@ namespace MemTrace.Tool.Measuring.Snapshots;
 /// <summary>An open dump of a .NET program. The file is only read.</summary>
 internal sealed class Dump : IDisposable
 {
+    private const string HowToDump = "Take a dump with 'dotnet-dump collect --type Heap', or use --process-id.";
+
     private readonly string _title;
     private readonly DataTarget _target;
     private bool _isDisposed;
@@ -23,13 +25,15 @@ internal sealed class Dump : IDisposable
         _title = title;
         if (InputFile.Read(path, file => CoreFile.IsCutOff(File.OpenRead(file))))
             throw Refusal("is cut off. The disk may have been full, or a copy may have stopped early.");
-        _target = Guard("is no memory dump.", () => Open(path, deletesOnClose));
+        _target = Guard($"is no memory dump. A .gcdump or a trace has too little. {HowToDump}", () =>
+            Open(path, deletesOnClose)
+        );
         try
         {
             Runtime = Read(() => CreateRuntime(runtimeFolder));
             HasStableHeap = Read(() => Runtime.Heap.CanWalkHeap);
             if (HasStableHeap && !Read(HasHeap))
-                throw Refusal("has no heap. Take one with 'dotnet-dump collect --type Heap', or use --process-id.");
+                throw Refusal($"has no heap. {HowToDump}");
         }
         catch
         {
