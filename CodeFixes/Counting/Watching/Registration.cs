@@ -62,7 +62,10 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
     public void EndInDispose(SourceEdit edit, TypeDeclarationSyntax type, bool isReadOnly) =>
         _field = RegistrationEnd.Write(edit, type, member, method, isReadOnly);
 
-    public NewStatement Statement(IEnumerable<ISymbol> inScope, SourceEdit edit, int position)
+    public NewStatement Statement(IEnumerable<ISymbol> inScope, SourceEdit edit, int position) =>
+        NewStatement.Line((_field is null ? "" : $"{_field} = ") + string.Concat(Calls(inScope, edit, position)));
+
+    private string[] Calls(IEnumerable<ISymbol> inScope, SourceEdit edit, int position)
     {
         var model = edit.Source.Model;
         var modifier = model.SyntaxTree.Options is CSharpParseOptions { LanguageVersion: >= LanguageVersion.CSharp9 }
@@ -71,9 +74,12 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
         var arguments = member.IsStatic
             ? $"typeof({member.ContainingType.ToMinimalDisplayString(model, position)}), {modifier}_ => {lastArguments("", edit)}"
             : $"this, {modifier}self => {lastArguments("self.", edit)}";
-        var call =
-            $"{TraceNode.ParentOf(inScope, PreferredTrace, edit, position)}{TraceNode.ChildFor(member)}.{method}({arguments});";
-        return NewStatement.Line(_field is null ? call : $"{_field} = {call}");
+        return
+        [
+            TraceNode.ParentOf(inScope, PreferredTrace, edit, position),
+            TraceNode.ChildFor(member),
+            $".{method}({arguments});",
+        ];
     }
 
     private bool MayHaveInactiveConstructor(SyntaxNode part) =>
@@ -129,13 +135,13 @@ internal sealed class Registration(ISymbol member, string method, Func<string, S
             .Where(other =>
                 other.Locations[0].SourceTree == type.SyntaxTree && other.Locations[0].SourceSpan.Start < declared.Start
             );
-        var call = Statement(initialized, edit, above.SpanStart);
+        var calls = Calls(initialized, edit, above.SpanStart);
         foreach (var attribute in AttributesForCall(edit, type))
             edit.AddFieldAfter(above, attribute);
-        edit.AddFieldAfter(
-            above,
-            $"private static readonly {RegistrationEnd.TypeAt(edit, type)} {RegistrationEnd.NameFor(edit, type, member, method)} = {call.Head}"
-        );
+        var start =
+            $"private static readonly {RegistrationEnd.TypeAt(edit, type)} {RegistrationEnd.NameFor(edit, type, member, method)} = ";
+        var indent = edit.Source.Layout.IndentAt(above.SpanStart);
+        edit.AddFieldAfter(above, start + TraceNode.Chain(calls, indent.Length + start.Length, edit, above.SpanStart));
     }
 
     private string[] AttributesForCall(SourceEdit edit, TypeDeclarationSyntax type) =>

@@ -10,6 +10,8 @@ namespace MemTrace.CodeFixes.Counting;
 /// <summary>Writes the node that shows a member: the child <c>Type.member</c> of the only trace in scope, or else of <c>Default</c>.</summary>
 internal static class TraceNode
 {
+    private const int MaximumLineLength = 120;
+
     /// <summary>The call that gives the node of a field, or of the method whose calls hold the bytes.</summary>
     public static string ChildFor(ISymbol member) => $".Child(\"{member.ContainingType.Name}.{member.Name}\")";
 
@@ -73,4 +75,12 @@ internal static class TraceNode
         SyntaxFacts.GetKeywordKind(symbol.Name) == SyntaxKind.None ? symbol.Name : "@" + symbol.Name;
 
     private static bool IsTrace(ISymbol variable) => TraceMembers.IsTrace(AccessSlot.TypeOf(variable));
+
+    /// <summary>Joins calls. Each gets its own line if they do not fit beside <paramref name="otherLength"/> characters.</summary>
+    public static string Chain(string[] calls, int otherLength, SourceEdit edit, int position)
+    {
+        var layout = edit.Source.Layout;
+        var fitsInLine = otherLength + calls.Sum(call => call.Length) <= MaximumLineLength;
+        return string.Join(fitsInLine ? "" : layout.EndOfLine + layout.IndentAt(position) + layout.Unit, calls);
+    }
 }

@@ -13,8 +13,6 @@ namespace MemTrace.CodeFixes.Counting;
 /// <summary>Passes a field to <c>MemoryTrace.Watch</c>: with its owner in each constructor, or else in its initializer.</summary>
 internal static class WatchEdit
 {
-    private const int MaximumLineLength = 120;
-
     /// <summary>Returns an edit with a flaw if the field cannot be watched.</summary>
     /// <param name="source">Any file that sees the field.</param>
     /// <param name="declaration">The declaration of the field, in a file that can be edited.</param>
@@ -136,10 +134,9 @@ internal static class WatchEdit
             ? ""
             : $"<{AccessSlot.TypeOf(field)!.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToMinimalDisplayString(edit.Source.Model, value.SpanStart)}>";
         string[] calls = [parent, TraceNode.ChildFor(field), $".{TraceMembers.Watch}{type}("];
-        var (layout, line) = (edit.Source.Layout, edit.Source.Text.Lines.GetLineFromPosition(value.SpanStart));
-        var fitsInLine = line.Span.Length + calls.Sum(call => call.Length) + kind.Length < MaximumLineLength;
-        var separator = fitsInLine ? "" : layout.EndOfLine + layout.IndentAt(value.SpanStart) + layout.Unit;
-        edit.Insert(value.SpanStart, string.Join(separator, calls)).Insert(value.Span.End, kind + ")");
+        var otherLength = edit.Source.Text.Lines.GetLineFromPosition(value.SpanStart).Span.Length + kind.Length + 1;
+        edit.Insert(value.SpanStart, TraceNode.Chain(calls, otherLength, edit, value.SpanStart))
+            .Insert(value.Span.End, kind + ")");
     }
 
     /// <summary>The analysis does not follow a watched value through a tuple, so the field is watched once it has that value.</summary>
