@@ -177,6 +177,7 @@ public sealed partial class SolutionFixTests
             );
             Assert.Equal(0, result.ExitCode);
         });
+        Assert.Equal([0], results[1].Shares);
     }
 
     [Fact]
@@ -219,9 +220,52 @@ public sealed partial class SolutionFixTests
         Assert.Equal(["Cache._entries", "Cache._entries", "Index.Words", "Index.Sorted"], NodesIn(result));
         Assert.Equal(0, result.ExitCode);
         Assert.DoesNotContain("Not fixed", ReportOf(result));
-        Assert.Contains("0 large holders left outside the trace.", ReportOf(result));
+        Assert.EndsWith(
+            "\n0 large holders left outside the trace. Counters and watches cover 80% and 2% of the measured heap. MemoryTrace.WatchAll can add the rest that your objects keep.\n",
+            ReportOf(result)
+        );
         Apply(result);
-        Assert.Empty((await FixAsync(measurements: reports)).Files);
+        var again = await FixAsync(measurements: reports);
+        Assert.Empty(again.Files);
+        Assert.Equal(result.Shares, again.Shares);
+    }
+
+    [Theory]
+    [InlineData(9, "Cache._entries", 0.5)]
+    [InlineData(10, "Cache._entries", 0.51)]
+    [InlineData(10, "MemTrace.EntryCache", 0.51)]
+    [InlineData(10, "MemoryCache", 0.02)]
+    public async Task Measured_AddsWhatAFieldSharesWithACache(long shared, string cache, double share)
+    {
+        _solution.Add("App", Cache + Index);
+        AddRuntime("App");
+        StoredReport report = new(1, 1000, [new([cache], 500, State: "cache"), new(["Index.Words"], 10, shared)]);
+
+        var result = await FixAsync(measurements: [report]);
+
+        Assert.Equal(shared == 10, NodesIn(result).Contains("Index.Words"));
+        Assert.Equal([share], result.Shares);
+        Assert.Equal(
+            cache == "MemoryCache",
+            result.Notes.Any(note => note.EndsWith("to MemoryTrace.WatchAll.", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task WatchOfAStaticField_IsBrokenIntoLines()
+    {
+        _solution.Add(
+            "App",
+            "public class Thumbnails\n{\n    static readonly List<byte[]> s_previews = [];\n}\n" + Cache
+        );
+        AddRuntime("App");
+
+        var result = await FixAsync(measurements: [Measurement((50, "Thumbnails.s_previews"))]);
+
+        Assert.Contains(
+            "Default\n        .Child(\"Thumbnails.s_previews\")\n        .Watch(typeof(Thumbnails), static _ => s_previews);",
+            $"{Assert.Single(result.Files).After}"
+        );
     }
 
     [Theory]
@@ -323,6 +367,7 @@ public sealed partial class SolutionFixTests
 
         Assert.Matches($"^'{holder}' has 50.0 MB, 50% of the live heap.\n  Not fixed: .*{reason}", ReportOf(result));
         Assert.Equal(["Cache._entries"], NodesIn(result));
+        Assert.Matches(@"\n1 large holder left outside the trace\. .* cover 0% .*\n\z", ReportOf(result));
         Assert.Equal(1, result.ExitCode);
     }
 
@@ -416,6 +461,7 @@ public sealed partial class SolutionFixTests
 
         Assert.Equal(["Cache._entries"], NodesIn(result));
         Assert.Contains("lacks its counter 'Log._bytes'", Assert.Single(result.Notes));
+        Assert.Equal([0], result.Shares);
         Assert.Equal(0, result.ExitCode);
     }
 

@@ -86,11 +86,9 @@ internal sealed class FixCommand : Command, IHasHelp
 
         // The output of a dry run is a patch, and nothing else.
         var report = isDryRun ? _terminal.Error : _terminal.Output;
-        FixReport.Write(result, folder, isDryRun, report);
         if (solution.Sdk.Substitution is { } substitution)
             report.WriteLine(substitution);
-        if (result.Check.Scope is { } scope)
-            report.WriteLine(scope.Summary);
+        FixReport.Write(result, folder, isDryRun, report);
         return result.ExitCode;
     }
 }

@@ -28,13 +28,18 @@ internal static class FixReport
             output.WriteLine(
                 $"Nothing reads '{counter}' yet. Pass its new 'Get' method to a metric, or to MemoryTrace.Gauge of the package MemTrace."
             );
-        output.WriteLine(
-            result.LeftHolders is { } holders
-                ? $"{Words.Count(holders.Count, "large holder")} left outside the trace."
-                : $"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left."
-        );
+        if (result.LeftHolders is null)
+            output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
         foreach (var note in result.Notes)
             output.WriteLine(Words.Printable(note));
         report.PrintNotes(result.Check);
+        if (result.Check.Scope is { } scope)
+            output.WriteLine(scope.Summary);
+        if (result.LeftHolders is { } holders)
+            output.WriteLine(
+                $"{Words.Count(holders.Count, "large holder")} left outside the trace. "
+                    + $"Counters and watches cover {string.Join(" and ", result.Shares.Select(share => $"{Math.Round(share * 100)}%"))} of the measured heap. "
+                    + "MemoryTrace.WatchAll can add the rest that your objects keep."
+            );
     }
 }

@@ -15,7 +15,7 @@ internal sealed class FieldCoverage
     public FieldCoverage(HolderFindings found)
     {
         var graph = found.NewGraph(default);
-        _states = new(MapBuilder.Of(found, name: "", folder: ""), graph);
+        _states = new(MapBuilder.Of(found), graph);
         (_traceInputs, _pins) = (new(graph), new(graph));
     }
 
@@ -25,6 +25,12 @@ internal sealed class FieldCoverage
         var isCounted = known.State == MapState.Tracked || (known.State == MapState.Counted && !IsOnlyPinned(known));
         return isCounted || known.IsWatched || known.State == MapState.Cache;
     }
+
+    /// <summary>A covered field is outside the trace if no trace gets its counter, or if it is a cache that nothing counts.</summary>
+    public bool IsInTrace(ISymbol field) =>
+        _states.Of(field) is { IsWatched: false } known && known.State == MapState.Cache
+            ? known.Counters.Any(_traceInputs.Has)
+            : Covers(field) && CounterOutsideTrace(field) is null;
 
     /// <summary>The counter of a counted field, if no gauge or addition gives it to a trace.</summary>
     public ISymbol? CounterOutsideTrace(ISymbol field) =>

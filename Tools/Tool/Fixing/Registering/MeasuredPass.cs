@@ -24,10 +24,17 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
     /// <summary>About the large rows that the trace lacks, and that need no watch or can have none.</summary>
     public List<string> Notes { get; } = [];
 
+    /// <summary>For each report, the part of its live heap that the trace has afterwards.</summary>
+    public List<double> Shares { get; } = [];
+
     public async Task<Solution> RunAsync(Solution solution, HolderFindings found)
     {
         solution = await caches.RunAsync(solution, found);
-        var rows = OpenRows(found);
+        var (names, counts) = (new MeasuredHolders(found.Projects), new FieldCoverage(found));
+        var all = reports
+            .SelectMany(report => report.Rows, (report, row) => new Row(report, row, [.. names.Of(row)]))
+            .ToList();
+        var rows = OpenRows(all, counts);
         while (LargeAmong(rows).Find(large => !_tried.ContainsKey(large.Holder)) is { Holder: var next })
         {
             solution = await WatchAsync(solution, next, found);
@@ -38,19 +45,18 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
         Left.AddRange(
             LargeAmong(rows).Select(large => ($"{large}.", $"It cannot be watched, because {_tried[large.Holder]}"))
         );
+        Shares.AddRange(reports.Select(report => ShareInTrace(report, all, counts)));
         return solution;
     }
 
     /// <summary>The rows of the solution that nothing counts. It notes the other large ones that the trace lacks.</summary>
-    private List<Row> OpenRows(HolderFindings found)
+    private List<Row> OpenRows(List<Row> all, FieldCoverage counts)
     {
-        var (names, counts) = (new MeasuredHolders(found.Projects), new FieldCoverage(found));
-        var all = reports
-            .SelectMany(report => report.Rows, (report, row) => new Row(report, row, [.. names.Of(row)]))
-            .ToList();
         Notes.AddRange(
-            LargeAmong(all.Where(row => row.IsOfLibrary))
-                .Select(large => $"{large}. Only fields of the solution can be watched.")
+            LargeAmong(all.Where(row => row is { IsOfLibrary: true, IsEntryCache: false }))
+                .Select(large =>
+                    $"{large}. It is no field of the solution. Pass an object that leads to it to MemoryTrace.WatchAll."
+                )
         );
         Notes.AddRange(
             from large in LargeAmong(all)
@@ -59,30 +65,41 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
             where counter is not null
             select $"{large}. The trace lacks its counter '{MemberWords.Of(counter)}'. Give that a Gauge."
         );
-        return all.FindAll(row =>
-            !row.IsOfLibrary && !row.Holders.Exists(holder => IsCovered(holder, row.Stored.State))
-        );
+        return all.FindAll(row => !row.IsOfLibrary && !row.Holders.Exists(holder => IsCovered(holder, row)));
 
         // The source decides for a field, because it may have changed since the measurement.
-        bool IsCovered(MeasuredHolder holder, string? storedState) =>
-            holder.Field is { } field
-                ? IsWatchedAsCache(field) || counts.Covers(field)
-                : storedState == MapState.Counted.Name || storedState == MapState.Tracked.Name;
-
-        bool IsWatchedAsCache(ISymbol field) => caches.Watched.Contains(WatchedField.Of(field));
+        bool IsCovered(MeasuredHolder holder, Row row) =>
+            holder.Field is { } field ? IsWatchedAsCache(field) || counts.Covers(field) : row.WasCounted;
     }
+
+    /// <summary>A watch also measures what its field shares with a cache. Fields may share the same bytes, so only the largest amount is sure.</summary>
+    private double ShareInTrace(StoredReport report, List<Row> all, FieldCoverage counts)
+    {
+        var rows = all.FindAll(row =>
+            row.Report == report && (row.IsEntryCache || row.Holders.Exists(holder => IsInTrace(holder, row)))
+        );
+        var shared = rows.Select(row => row.Stored.CachedBytes).DefaultIfEmpty().Max();
+        var ofCaches = rows.Where(row => row.Stored.State == MapState.Cache.Name).Sum(row => (double)row.Stored.Bytes);
+        return Math.Min(
+            1,
+            (rows.Sum(row => (double)row.Stored.Bytes) + Math.Max(0, shared - ofCaches)) / report.LiveBytes
+        );
+
+        bool IsInTrace(MeasuredHolder holder, Row row) =>
+            holder.Field is { } field
+                ? _tried.GetValueOrDefault(holder, "") is null || IsWatchedAsCache(field) || counts.IsInTrace(field)
+                : row.WasCounted;
+    }
+
+    private bool IsWatchedAsCache(ISymbol field) => caches.Watched.Contains(WatchedField.Of(field));
 
     private static List<LargeHolder> LargeAmong(IEnumerable<Row> rows) =>
         [
             .. (
                 from row in rows
                 from holder in row.Holders
-                group row.Stored.Bytes by (holder, row.Report) into same
-                let large = new LargeHolder(
-                    same.Key.holder,
-                    same.Sum(bytes => (double)bytes),
-                    same.Key.Report.LiveBytes
-                )
+                group (double)row.Stored.Bytes + row.Stored.CachedBytes by (holder, row.Report) into same
+                let large = new LargeHolder(same.Key.holder, same.Sum(), same.Key.Report.LiveBytes)
                 where large.Share >= LargeShare
                 orderby large.Share descending
                 select large
@@ -118,6 +135,11 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
         public bool IsOfLibrary =>
             Holders.TrueForAll(holder => holder.Field is null)
             && (Stored.State == MapState.Library.Name || Stored.State == MapState.Cache.Name || IsOutsideProgram);
+
+        /// <summary>That cache is always in a trace.</summary>
+        public bool IsEntryCache => Stored.Holders.Contains(typeof(EntryCache).FullName);
+
+        public bool WasCounted => Stored.State == MapState.Counted.Name || Stored.State == MapState.Tracked.Name;
 
         /// <summary>A report without source has no states, so the kind of its holder tells.</summary>
         private bool IsOutsideProgram =>
