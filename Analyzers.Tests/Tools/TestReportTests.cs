@@ -29,7 +29,7 @@ public sealed class TestReportTests
             [s_site with { Calls = calls, Rented = rented, Returned = returned, Leaked = leaked }]
         );
         Assert.StartsWith(
-            $"Undecided Rent sites:\n  App/Reader.cs(6,22): {expected}\n\n1 undecided Rent site: ",
+            $"Calls of Rent that the analysis could not check:\n  App/Reader.cs(6,22): {expected}\n\nThe analysis has left 1 call of Rent to the tests: ",
             await PrintAsync(0, report, report)
         );
     }
@@ -42,7 +42,7 @@ public sealed class TestReportTests
 
         Assert.Contains("App/Reader.cs(6,22): not reached: no test loaded this code, or the sanitizer is off", text);
         Assert.Contains(
-            "other sites:\n  App/Reader.cs(6,90): leaked: 1 of 1 rental never returned, in Tests.Drops",
+            "other calls of Rent:\n  App/Reader.cs(6,90): leaked: 1 of 1 rental never returned, in Tests.Drops",
             text
         );
     }

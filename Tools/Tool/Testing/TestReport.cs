@@ -52,11 +52,11 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             .ToList();
         Section("Faults", _faults.Select(Describe).Distinct());
         Section(
-            "Undecided Rent sites",
+            "Calls of Rent that the analysis could not check",
             rows.Select(row => $"{row.Place.PositionFrom(result.Folder)}: {row.Seen.Text}")
         );
         Section(
-            "Leaks at other sites",
+            "Leaks at other calls of Rent",
             _sites
                 .Where(same => !undecided.ContainsKey(same.Key) && same.Any(site => site.Leaked > 0))
                 .Select(same => $"{PositionOf(same.First())}: {DescribeLeak([.. same])}")
@@ -66,7 +66,9 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
             .OrderBy(pair => pair.Key)
             .Select(pair => $"{pair.Value} {WordsFor(pair.Key)}");
         output.WriteLine(
-            $"{Words.Count(rows.Count, "undecided Rent site")}{(rows.Count > 0 ? ": " : "")}{string.Join(", ", counts)}."
+            rows.Count == 0
+                ? "The analysis has left no call of Rent to the tests."
+                : $"The analysis has left {Words.Count(rows.Count, "call")} of Rent to the tests: {string.Join(", ", counts)}."
         );
         output.WriteLine(run.HasFailed ? "The test run failed: see the output of 'dotnet test'." : "The tests passed.");
         output.WriteLine($"The sanitizer's reports, with stacks, are in {run.ReportFolder}");
