@@ -45,12 +45,12 @@ public sealed class BrowserTests : HostTest
         await page.EvaluateExpressionAsync("document.querySelector('#caches a').click()");
         await ShowsAsync(page, "#tree > li > .row", odd.Name);
         odd.Add(2048);
-        await ShowsAsync(page, "#parts", "added 2.0 KiB");
+        await ShowsAsync(page, "#parts", "added 2.0 KB");
         using (odd.Watch(this, _ => new byte[1000]))
         using (odd.Gauge(this, _ => -1))
         {
             odd.Measure();
-            await ShowsAsync(page, "#tree", "measured 1.0 KiB");
+            await ShowsAsync(page, "#tree", "measured 1.0 KB");
             await ShowsAsync(page, "#tree", "Incomplete");
         }
 
@@ -73,7 +73,7 @@ public sealed class BrowserTests : HostTest
     {
         await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
         await StartAsync();
-        using IDisposable outbox = Root.Child("Mirror._outbox").Gauge(this, static _ => 2048);
+        using IDisposable outbox = Root.Child("Mirror._outbox").Gauge(this, static _ => 2_500_000);
         using IDisposable history = Root.Child("History._seen").Gauge(this, static _ => 1024);
         Root.Measure();
 
@@ -81,10 +81,7 @@ public sealed class BrowserTests : HostTest
 
         Assert.Equal(["Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
         Assert.Equal(["Trace", "Managed heap"], await VisibleAsync(page, "dt"));
-        Assert.Equal(
-            ["Mirror._outbox 2.0 KiB", "History._seen 1.0 KiB"],
-            await VisibleAsync(page, "#nodes .legend > *")
-        );
+        Assert.Equal(["Mirror._outbox 2.5 MB", "History._seen 1.0 KB"], await VisibleAsync(page, "#nodes .legend > *"));
         Assert.Empty(_errors);
     }
 
@@ -104,7 +101,7 @@ public sealed class BrowserTests : HostTest
 
         IPage page = await OpenAsync(browser);
 
-        await ShowsAsync(page, "#holders li", "Outbox._unsent+1.0 MiB");
+        await ShowsAsync(page, "#holders li", "Outbox._unsent+1.0 MB");
         await ShowsAsync(page, "#holders", "x<b>y</b>");
         await ShowsAsync(page, "#roots", "2 roots are left");
         await ShowsAsync(page, "#roots", "was outside the roots. To see what is outside, run memtrace measure.");

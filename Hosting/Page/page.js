@@ -90,8 +90,8 @@ function fill(id, content) {
 
 /** @type {(bytes: number) => string} */
 function size(bytes) {
-    const power = Math.floor(Math.log2(Math.max(bytes, 1)) / 10);
-    return power ? `${(bytes / 1024 ** power).toFixed(1)} ${"KMGTPE"[power - 1]}iB` : `${Math.round(bytes)} B`;
+    const power = Math.floor(Math.log10(Math.max(bytes, 1)) / 3);
+    return power ? `${(bytes / 1000 ** power).toFixed(1)} ${"KMGTPE"[power - 1]}B` : `${Math.round(bytes)} B`;
 }
 
 /** @type {(seconds: number) => string} */

@@ -41,7 +41,7 @@ internal sealed class FaultRun(LocalCluster cluster, Action<string> print, Cance
         _ended.AddRange(await cluster.GetStatusAsync(token));
         Assert.Contains(_ended, status => status.Hits > 0);
         await cluster.StopAsync(token);
-        print($"Limit {limitBytes / 1024:N0} KiB. {Figures.Describe(_ended)} All traces are zero after shutdown.");
+        print($"Limit {Figures.Size(limitBytes)}. {Figures.Describe(_ended)} All traces are zero after shutdown.");
     }
 
     private async Task InjectAsync(Fault fault)

@@ -15,5 +15,5 @@ internal static class Figures
         string Peak(Func<NodeStatus, long> bytes) => Size(nodes.Max(bytes));
     }
 
-    public static string Size(long bytes) => $"{bytes / 1048576.0:F2} MiB";
+    public static string Size(long bytes) => $"{bytes / 1e6:F2} MB";
 }
