@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Reflection;
 using MemTrace.Tests;
 
 namespace RaftStore.Tests;
@@ -55,6 +56,36 @@ public sealed class ClusterTests(ITestOutputHelper output)
         finally
         {
             demo.Kill(entireProcessTree: true);
+        }
+    }
+
+    [Fact, LongTest]
+    public async Task Soak_StartsWithItsDocumentedCommand()
+    {
+        Assembly tests = typeof(ClusterTests).Assembly;
+        string configuration = tests.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
+        DirectoryInfo files = Directory.CreateTempSubdirectory();
+        var start = new ProcessStartInfo("dotnet", ["run", "--no-build", "-c", configuration, "--", "soak"])
+        {
+            WorkingDirectory = Path.Combine(AppContext.BaseDirectory, "../../.."),
+            RedirectStandardOutput = true,
+            Environment =
+            {
+                ["MEMTRACE_LONG_TESTS"] = null,
+                ["TMPDIR"] = files.FullName,
+                ["TMP"] = files.FullName,
+            },
+        };
+        using Process soak = Process.Start(start)!;
+        try
+        {
+            Assert.Contains("0 lost, drift 0 bytes", await soak.StandardOutput.ReadLineAsync(Token));
+        }
+        finally
+        {
+            soak.Kill(entireProcessTree: true);
+            await soak.StandardOutput.ReadToEndAsync(Token);
+            files.Delete(recursive: true);
         }
     }
 

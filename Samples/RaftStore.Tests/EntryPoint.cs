@@ -10,7 +10,9 @@ internal static class EntryPoint
         args switch
         {
             [NodeSettings.Command, string settings] => TestNode.RunAsync(NodeSettings.Parse(settings)),
-            ["soak"] => SoakAsync(),
+
+            // 'dotnet run' puts the runner's filter for long tests first.
+            [.., "soak"] => SoakAsync(),
             _ when args.Any(argument => argument is "-automated" or "@@") => ConsoleRunner.Run(args),
             _ => TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions),
         };
