@@ -39,7 +39,7 @@ public sealed partial class GuideTests
         async Task<IEnumerable<string>> ReadLargestAsync() =>
             (JsonNode.Parse(await client.GetAsync("/debug/memory/json"))!["recount"]?["holders"]!.AsArray() ?? [])
                 .Take(3)
-                .Select(row => $"| `{row!["name"]}` | {(long)row["bytes"]! >> 20} |");
+                .Select(row => $"| `{row!["name"]}` | {Math.Round((long)row["bytes"]! / 1e6)} |");
     }
 
     private static async Task ReachLimitAsync(TileClient client)
