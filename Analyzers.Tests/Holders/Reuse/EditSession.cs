@@ -5,11 +5,19 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Holders.Reuse;
+
+public enum Work
+{
+    None,
+    PartialRun,
+    FullRun,
+}
 
 /// <summary>Analyzes the snapshots of one project as an editor does. No other test can evict its analysis.</summary>
 internal sealed class EditSession
@@ -19,13 +27,17 @@ internal sealed class EditSession
     public SharedAnalysis Request(Compilation snapshot, AnalyzerOptions? options = null) =>
         _snapshots.GetOrAdd(SharedAnalysis.Of(snapshot.Clone(), options ?? new([])));
 
-    /// <summary>Whether a snapshot needs no holder analysis. Fails the test if its result then differs from a fresh one.</summary>
-    public bool Reuses(Compilation snapshot, AnalyzerOptions? options = null)
+    /// <summary>Whether a snapshot needs no holder analysis. Fails the test if its result differs from a fresh one.</summary>
+    public bool Reuses(Compilation snapshot, AnalyzerOptions? options = null) =>
+        Analyze(snapshot, options) == Work.None;
+
+    /// <summary>What the holders of a snapshot cost. Fails the test if its result differs from a fresh one.</summary>
+    public Work Analyze(Compilation snapshot, AnalyzerOptions? options = null)
     {
         var analysis = Request(snapshot, options);
-        var runs = analysis.Reuse.RunCount;
+        var before = (analysis.Reuse.FullRuns, analysis.Reuse.PartialRuns);
         var found = analysis.Holders(Token);
-        var isReused = analysis.Reuse.RunCount == runs;
+        var isReused = analysis.Reuse.FullRuns == before.FullRuns;
         var findings = FindingsOf(analysis);
         if (isReused)
         {
@@ -33,7 +45,16 @@ internal sealed class EditSession
             Assert.Equal(PartsOf(HolderAnalysis.Run(found.NewGraph(Token))), PartsOf(found.Holders));
         }
 
-        return analysis.Reuse.RunCount == runs;
+        return analysis.Reuse.FullRuns != before.FullRuns ? Work.FullRun
+            : analysis.Reuse.PartialRuns != before.PartialRuns ? Work.PartialRun
+            : Work.None;
+    }
+
+    /// <summary>Only a second full run keeps its graph, so the first is of the project with one more file.</summary>
+    public void KeepGraphOf(Compilation project, AnalyzerOptions? options = null)
+    {
+        Request(project.AddSyntaxTrees(TestCompilation.Create("").Tree), options).Holders(Token);
+        Assert.Equal(Work.FullRun, Analyze(project, options));
     }
 
     /// <summary>The id, message, locations and properties of each finding that depends on the holders.</summary>

@@ -150,14 +150,14 @@ public sealed class HolderReuseTests
     }
 
     [Fact]
-    public void SeriesOfEdits_KeepsOnlyTheLastRunAndTheLastSnapshot()
+    public void SeriesOfEdits_KeepsOnlyTheLastFullRunAndTheLastSnapshot()
     {
-        string[] edits = [";", ";;", "cache.Get(1);", ";", ";;", ";;;", ";;;;"];
+        string[] edits = [";", ";;", "cache.Get(1);", ";", "cache.Get(2);", ";;;", ";;;;"];
         var snapshots = edits.Select(AnalyzeAndForget).ToList();
 
         GC.Collect();
 
-        Assert.Equal([3, 6], snapshots.Index().Where(one => one.Item.IsAlive).Select(one => one.Index));
+        Assert.Equal([2, 6], snapshots.Index().Where(one => one.Item.IsAlive).Select(one => one.Index));
         GC.KeepAlive(this);
     }
 

@@ -120,7 +120,7 @@ public sealed partial class RandomEditTests
             solution = solution.AddDocument(file.Id, $"{index}.cs", file.Text, filePath: workspace.PathOf($"{index}"));
         var (random, session) = (new Random(seed), new EditSession());
         var choices = files.SelectMany(file => file.Choices.Select(choice => (file, choice))).ToArray();
-        List<bool> reuses = [];
+        List<Work> work = [];
 
         for (var iteration = 0; iteration < 4; iteration++)
         {
@@ -134,11 +134,12 @@ public sealed partial class RandomEditTests
                 if (random.Next(8) == 0)
                     continue;
                 var project = solution.GetProject(app)!;
-                reuses.Add(session.Reuses((await project.GetCompilationAsync(Token))!, project.AnalyzerOptions));
+                work.Add(session.Analyze((await project.GetCompilationAsync(Token))!, project.AnalyzerOptions));
             }
         }
 
-        Assert.InRange(reuses.Count(isReused => isReused), reuses.Count / 5, reuses.Count * 4 / 5);
+        Assert.InRange(work.Count(kind => kind == Work.None), work.Count / 5, work.Count * 4 / 5);
+        Assert.InRange(work.Count(kind => kind == Work.PartialRun), work.Count / 5, work.Count * 4 / 5);
     }
 
     /// <summary>The stored programs reach each part of the analysis, so this shows a read that the footprint lacks.</summary>

@@ -4,7 +4,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Common;
 
 /// <summary>Which members of a type mention which names. It answers "may this call touch that field?" without binding.</summary>
-internal sealed class NameIndex(ISymbol type)
+/// <param name="parts">The declarations of the type.</param>
+internal sealed class NameIndex(IReadOnlyList<SyntaxReference> parts)
 {
     private readonly Dictionary<string, List<MemberDeclarationSyntax>> _users = [];
 
@@ -16,7 +17,7 @@ internal sealed class NameIndex(ISymbol type)
     public IEnumerable<string> Searched => _searched;
 
     public bool Covers(SyntaxNode code) =>
-        type.DeclaringSyntaxReferences.Any(part => part.SyntaxTree == code.SyntaxTree && part.Span.Contains(code.Span));
+        parts.Any(part => part.SyntaxTree == code.SyntaxTree && part.Span.Contains(code.Span));
 
     public IEnumerable<MemberDeclarationSyntax> Mentioning(string name) =>
         _users.TryGetValue(name, out var known)
@@ -54,8 +55,6 @@ internal sealed class NameIndex(ISymbol type)
         where T : SyntaxNode
     {
         _searched.Add(name);
-        return type.DeclaringSyntaxReferences.SelectMany(part =>
-            find(part.SyntaxTree).Where(node => part.Span.Contains(node.Span))
-        );
+        return parts.SelectMany(part => find(part.SyntaxTree).Where(node => part.Span.Contains(node.Span)));
     }
 }

@@ -10,8 +10,12 @@ namespace MemTrace.Analyzers.Common;
 /// <param name="cancellation">Cancels the search.</param>
 internal sealed class UnconstructedObjects(IEnumerable<Compilation> projects, CancellationToken cancellation)
 {
-    /// <summary>Whether a file has a word. An analysis that is reused after edits records each such look.</summary>
-    public Func<SyntaxTree, string, bool> IsInFile { get; init; } = (_, _) => true;
+    /// <summary>Finds a word in a file. An analysis that is reused after edits has its own view of the code.</summary>
+    public Func<SyntaxTree, string, IEnumerable<SyntaxToken>> TokensOf { get; init; } = Mentions.TokensOf;
+
+    /// <summary>Binds the code around such a word.</summary>
+    public Func<Compilation, SyntaxNode, SemanticModel> ModelOf { get; init; } =
+        (project, code) => project.GetSemanticModel(code.SyntaxTree);
 
     private List<ITypeSymbol> Cloned => field ??= [.. TypesMadeBy(nameof(MemberwiseClone))];
 
@@ -45,11 +49,10 @@ internal sealed class UnconstructedObjects(IEnumerable<Compilation> projects, Ca
     private IEnumerable<ITypeSymbol> TypesMadeBy(string method) =>
         from project in projects
         from file in project.SyntaxTrees
-        where IsInFile(file, method)
-        from word in Mentions.TokensOf(file, method)
+        from word in TokensOf(file, method)
         let call = word.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>()
         where call is not null
-        let made = TypeMadeBy(project.GetSemanticModel(file).GetOperation(call, cancellation), method)
+        let made = TypeMadeBy(ModelOf(project, call).GetOperation(call, cancellation), method)
         where made is not null
         select made;
 

@@ -6,8 +6,6 @@ namespace MemTrace.Analyzers.Common;
 /// </summary>
 internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
 {
-    private const int CancellationCheckMilliseconds = 10;
-
     private readonly object _computing = new();
 
     // Let go once it has run: it may hold on to a semantic model.
@@ -21,9 +19,7 @@ internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
     {
         if (_result is { } ready)
             return ready.Value;
-        while (!Monitor.TryEnter(_computing, CancellationCheckMilliseconds))
-            cancellationToken.ThrowIfCancellationRequested();
-        try
+        using (CancellableLock.Enter(_computing, cancellationToken))
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (_result is null)
@@ -33,10 +29,6 @@ internal sealed class CancellableLazy<T>(Func<CancellationToken, T> compute)
             }
 
             return _result.Value;
-        }
-        finally
-        {
-            Monitor.Exit(_computing);
         }
     }
 

@@ -8,10 +8,9 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <remarks>The graph gets a possible fill for each such pair. The targets of the delegate are searched only when payload takes that edge.</remarks>
 internal sealed class DelegateCopies(FlowGraph graph)
 {
-    private readonly Dictionary<Edge, (FlowCall Call, int From, int To)> _fills = [];
     private readonly Dictionary<Edge, bool?> _copies = [];
 
-    public void AddFills(FlowCall call, GraphWriter writer)
+    public static void AddFills(FlowCall call, GraphWriter writer)
     {
         var buffers = Enumerable
             .Range(1, call.Method.Parameters.Length)
@@ -26,13 +25,13 @@ internal sealed class DelegateCopies(FlowGraph graph)
         foreach (var (source, target) in pairs)
         {
             var filled = writer.Link(call.Arguments[source], call.Arguments[target], EdgeKind.Fill, isPossible: true)!;
-            _fills[filled.In[^1]] = (call, source, target);
+            writer.Function.Fills[filled.In[^1]] = (call, source, target);
         }
     }
 
     /// <summary>What the one target of the delegate is seen to do. Null if that is not known, and for any other edge.</summary>
     public bool? Copies(Edge edge) =>
-        edge.Kind == EdgeKind.Fill && _fills.TryGetValue(edge, out var fill)
+        edge.Kind == EdgeKind.Fill && edge.Function.Fills.TryGetValue(edge, out var fill)
             ? _copies.GetOrCompute(edge, _ =>
                 OnlyTargetOf(fill.Call) is { } target ? Copies(target, fill.From, fill.To, visited: []) : null
             )

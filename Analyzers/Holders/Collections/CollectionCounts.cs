@@ -44,7 +44,7 @@ internal sealed class CollectionCounts
                 : []
         )
             .SelectMany(payload => FieldTotals.Follow(_graph, place, payload).TotalsOf(place))
-            .FirstOrDefault(total => FieldTotals.IsComplete(total, _graph));
+            .FirstOrDefault(FieldTotals.IsComplete);
 
     private Count? SubtractionOf(AccessSlot place) => _ofContent.OfContent(place).Find(count => count.IsEnd);
 

@@ -19,6 +19,8 @@ internal sealed class ExpressionReader(Definitions definitions, Func<SyntaxNode,
         ?? (operation as IMemberReferenceOperation)?.Member
         ?? (operation as IInvocationOperation)?.TargetMethod;
 
+    public IOperation? OperationOf(SyntaxNode code) => bind(code);
+
     /// <summary>An operation without its conversions. A temporary of the control flow graph becomes the expression that it has.</summary>
     public IOperation Bare(IOperation operation) =>
         operation switch

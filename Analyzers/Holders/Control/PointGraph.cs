@@ -51,7 +51,7 @@ internal sealed class PointGraph
     /// </summary>
     public List<Point> At(SyntaxNode code)
     {
-        var function = _graph.OriginalOperation.Syntax;
+        var function = ControlFlow.DeclarationOf(_graph.OriginalOperation.Syntax);
         if (Exactly(code) is { } own)
             return own;
         if (code == function)

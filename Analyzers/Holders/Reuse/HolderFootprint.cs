@@ -1,10 +1,7 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.Reuse;
 
@@ -13,7 +10,8 @@ namespace MemTrace.Analyzers.Holders.Reuse;
 /// The analysis must record each look into a body here. The tables also keep the run from repeating work, so they cost a build
 /// little. It refers to no part of the graph. After the run it does not change, and any thread may ask it.
 /// </remarks>
-internal sealed class HolderFootprint(LinkedProjects linked)
+/// <param name="edits">Those that a partial run applies. All nodes and files are recorded as they are after them.</param>
+internal sealed class HolderFootprint(FileEdits edits)
 {
     private readonly HashSet<SyntaxNode> _built = [];
 
@@ -21,10 +19,14 @@ internal sealed class HolderFootprint(LinkedProjects linked)
     private readonly Dictionary<ISymbol, bool> _searches = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, NameIndex> _indexes = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<(SyntaxTree File, string Name), bool> _isInFile = [];
+    private readonly HashSet<string> _words = [];
 
-    public void AddBuilt(SyntaxNode declaration) => _built.Add(declaration);
+    public void AddBuilt(SyntaxNode declaration) => _built.Add(edits.Latest(declaration));
 
-    public bool IsBuilt(SyntaxNode declaration) => _built.Contains(declaration);
+    public bool IsBuilt(SyntaxNode declaration) => _built.Contains(edits.Latest(declaration));
+
+    /// <summary>Records that the run reads the code around each mention of a word.</summary>
+    public void AddWord(string word) => _words.Add(word);
 
     /// <summary>Returns false if an earlier search has found those users.</summary>
     public bool AddSearch(ISymbol member, bool onlyWrites)
@@ -37,30 +39,34 @@ internal sealed class HolderFootprint(LinkedProjects linked)
 
     /// <summary>Whether a member mentions a field of its type, itself or through other members.</summary>
     public bool Reaches(SyntaxNode declaration, ISymbol field) =>
-        NamesIn(field.ContainingType).Reaches(declaration, field.Name);
+        NamesIn(field.ContainingType).Reaches(edits.Latest(declaration), field.Name);
 
     public bool IsUsedIn(INamedTypeSymbol type, string name) => NamesIn(type).UsesOf(name).Any();
 
     public bool IsInFile(SyntaxTree file, string name) =>
-        _isInFile.GetOrCompute((file, name), _ => Mentions.TokensOf(file, name).Length > 0);
-
-    /// <param name="edit">An edit since the run.</param>
-    /// <param name="later">An empty graph of the edited projects.</param>
-    /// <param name="symbols">Leads to the symbols of those.</param>
-    public bool IsTouchedBy(BodyEdits edit, FlowGraph later, SymbolMap symbols)
-    {
-        if (edit.Bodies.Count == 0 || linked.OwnerOf(edit.Before) is not { } owner)
-            return false;
-        var changesWhatWasRead = edit.Bodies.Exists(body =>
-            IsBuilt(body.Before)
-            || IsBuilt(body.Before.Parent!)
-            || ChangesNamesOfType(body.Before, body.After)
-            || MayChangeDeclarations(body.Before, owner, symbols)
+        _isInFile.GetOrCompute((File: edits.Latest(file), Name: name), static key =>
+            Mentions.TokensOf(key.File, key.Name).Length > 0
         );
 
-        // Any other body matters only if a new run would come to read it.
-        return changesWhatWasRead || ChangesNamesOfFile(edit, later) || IsFoundBySearch(edit, later, symbols);
-    }
+    /// <param name="recent">The edits since the run.</param>
+    /// <param name="later">An empty graph of the edited projects.</param>
+    /// <param name="symbols">Leads to the symbols of those.</param>
+    public bool IsTouchedBy(FileEdits recent, FlowGraph later, SymbolMap symbols) =>
+        recent
+            .In(later.Projects)
+            .Any(edit =>
+            {
+                later.Cancellation.ThrowIfCancellationRequested();
+                var changesWhatWasRead = edit.Bodies.Exists(body =>
+                    IsBuilt(body.Before)
+                    || IsBuilt(body.Before.Parent!)
+                    || ChangesNamesOfType(body.Before, body.After)
+                    || _words.Any(word => TokensIn(body.Before, word).Concat(TokensIn(body.After, word)).Any())
+                );
+
+                // Any other body matters only if a new run would come to read it.
+                return changesWhatWasRead || ChangesNamesOfFile(edit, later) || IsFoundBySearch(edit, later, symbols);
+            });
 
     private static IEnumerable<SyntaxToken> TokensIn(SyntaxNode body, string name) =>
         Mentions.TokensOf(body.SyntaxTree, name).Where(token => body.Span.Contains(token.Span));
@@ -69,7 +75,9 @@ internal sealed class HolderFootprint(LinkedProjects linked)
         TokensIn(body, name).Select(token => token.Parent!.RawKind);
 
     private NameIndex NamesIn(INamedTypeSymbol type) =>
-        _indexes.GetOrCompute(type.OriginalDefinition, static key => new(key));
+        _indexes.GetOrCompute(type.OriginalDefinition, key =>
+            new([.. key.DeclaringSyntaxReferences.Select(part => edits.Latest(part.GetSyntax()).GetReference())])
+        );
 
     /// <summary>An index sees only whether a member has a name, and in which kind of node.</summary>
     private bool ChangesNamesOfType(SyntaxNode before, SyntaxNode after) =>
@@ -82,23 +90,6 @@ internal sealed class HolderFootprint(LinkedProjects linked)
         _isInFile.Any(known =>
             known.Key.File == edit.Before && known.Value != later.Footprint.IsInFile(edit.After, known.Key.Name)
         );
-
-    /// <summary>
-    /// A body completes the contract of an annotated member: see <see cref="RefParameters"/> and <see cref="BackingFields"/>. It also
-    /// gives its type a field, if it captures a parameter of the primary constructor or uses the keyword <c>field</c>.
-    /// </summary>
-    private bool MayChangeDeclarations(SyntaxNode body, Compilation owner, SymbolMap symbols)
-    {
-        var member = owner
-            .GetSemanticModel(body.SyntaxTree)
-            .GetDeclaredSymbol(body.FirstAncestorOrSelf<MemberDeclarationSyntax>()!);
-        return member is null
-            || linked.Projects.Any(project => project.ContractOf(member) != MemberContract.None)
-            || symbols.Find(member.ContainingType) is not ITypeSymbol edited
-            || !MemberNamesOf(member.ContainingType).SequenceEqual(MemberNamesOf(edited));
-
-        static IEnumerable<string> MemberNamesOf(ITypeSymbol type) => type.GetMembers().Select(one => one.Name);
-    }
 
     /// <summary>Repeats each search in the new bodies. An old body that a search has found was built.</summary>
     private bool IsFoundBySearch(BodyEdits edit, FlowGraph later, SymbolMap symbols)

@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Reuse;
 
 /// <summary>Gives holders the syntax and symbols of a later snapshot, so that no rule or fix can tell them from new ones.</summary>
-internal sealed class HolderRelocation(Dictionary<SyntaxTree, BodyEdits> edits, SymbolMap symbols)
+internal sealed class HolderRelocation(FileEdits edits, SymbolMap symbols)
 {
     private readonly Dictionary<SyntaxNode, SyntaxNode> _nodes = [];
     private bool _hasLostPart;
@@ -15,7 +15,7 @@ internal sealed class HolderRelocation(Dictionary<SyntaxTree, BodyEdits> edits, 
     /// <summary>Null if any part of a holder cannot be found there.</summary>
     public ImmutableArray<Holder>? Apply(ImmutableArray<Holder> holders)
     {
-        ImmutableArray<Holder> moved = [.. holders.Select(Move)];
+        var moved = HolderList.InSourceOrder(holders.Select(Move));
         return _hasLostPart ? null : moved;
     }
 
@@ -44,31 +44,28 @@ internal sealed class HolderRelocation(Dictionary<SyntaxTree, BodyEdits> edits, 
             StatementsOfCopy = Move(store.StatementsOfCopy),
             Fields = [.. store.Fields.Select(Move)],
             Start = Move(store.Start),
-            Files = [.. store.Files.Select(file => EditOf(file)?.After ?? file)],
+            Files = [.. store.Files.Select(edits.Latest).Distinct()],
         };
 
     private ImmutableHashSet<SyntaxNode> Move(ImmutableHashSet<SyntaxNode> nodes) =>
-        nodes.Any(node => edits.ContainsKey(node.SyntaxTree)) ? [.. nodes.Select(Move)] : nodes;
+        nodes.Any(node => edits.Of(node.SyntaxTree) is not null) ? [.. nodes.Select(Move)] : nodes;
 
     private ISymbol Move(ISymbol symbol) => symbols.Find(symbol) ?? Lose(symbol);
 
     private SyntaxNode Move(SyntaxNode node) =>
-        EditOf(node.SyntaxTree) is { } edit
+        edits.Of(node.SyntaxTree) is { } edit
             ? _nodes.GetOrCompute(node, _ => edit.Find(node)?.AsNode() ?? Lose(node))
             : node;
 
     private Location Move(Location location)
     {
-        if (EditOf(location.SourceTree) is not { } edit)
+        if (edits.Of(location.SourceTree) is not { } edit)
             return location;
         var (root, span) = (edit.Before.GetRoot(), location.SourceSpan);
         var first = root.FindToken(span.Start);
         SyntaxNodeOrToken code = first.Span == span ? first : root.FindNode(span, getInnermostNodeForTie: true);
         return code.Span == span && edit.Find(code)?.GetLocation() is { } moved ? moved : Lose(location);
     }
-
-    private BodyEdits? EditOf(SyntaxTree? file) =>
-        file is not null && edits.TryGetValue(file, out var edit) ? edit : null;
 
     private T Lose<T>(T part)
     {

@@ -1,5 +1,8 @@
+using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Holders.Reuse;
@@ -10,7 +13,8 @@ namespace MemTrace.Analyzers.Holders.Reuse;
 /// <param name="Linked">What is made of both.</param>
 internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options, LinkedProjects Linked)
 {
-    private IEnumerable<SyntaxTree> Files => Linked.Projects.SelectMany(project => project.Compilation.SyntaxTrees);
+    public List<SyntaxTree> Files { get; } =
+    [.. Linked.Projects.SelectMany(project => project.Compilation.SyntaxTrees)];
 
     /// <summary>Whether two compilations are equal, apart from their files and references.</summary>
     public static bool HaveSameOptions(Compilation one, Compilation other) =>
@@ -19,21 +23,20 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
         && one.Options.WithReportSuppressedDiagnostics(false)
             .Equals(other.Options.WithReportSuppressedDiagnostics(false));
 
-    /// <summary>The edit of each file that a later snapshot has replaced. Null if more has changed than <see cref="BodyEdits"/> allows.</summary>
-    public Dictionary<SyntaxTree, BodyEdits>? EditsTo(Snapshot later, CancellationToken cancellation)
-    {
-        if (!HasSettingsOf(later) || !DifferOnlyInLinkedFiles(Compilation, later.Compilation, compared: []))
-            return null;
-        Dictionary<SyntaxTree, BodyEdits> edits = [];
-        foreach (var (before, after) in Changes(Files, later.Files))
-        {
-            if (BodyEdits.Of(before, after, cancellation) is not { } edit)
-                return null;
-            edits[before] = edit;
-        }
-
-        return edits;
-    }
+    /// <summary>The edits that lead to a later snapshot. Null if its settings or declarations may differ.</summary>
+    /// <param name="later">That snapshot.</param>
+    /// <param name="graph">An empty graph of its projects, or of the lower ones. Only their declarations matter.</param>
+    /// <param name="symbols">Leads to the symbols of those.</param>
+    public FileEdits? EditsTo(Snapshot later, FlowGraph graph, SymbolMap symbols) =>
+        HasSettingsOf(later)
+        && DifferOnlyInLinkedFiles(Compilation, later.Compilation, compared: [])
+        && FileEdits.Between(Files, later.Files, graph.Cancellation) is { } edits
+        && !edits
+            .In(graph.Projects)
+            .SelectMany(edit => edit.Bodies)
+            .Any(body => MayChangeDeclarations(body.Before, symbols))
+            ? edits
+            : null;
 
     private static IEnumerable<(T Before, T After)> Changes<T>(IEnumerable<T> before, IEnumerable<T> after)
         where T : class => before.Zip(after, ValueTuple.Create).Where(pair => pair.Item1 != pair.Item2);
@@ -47,6 +50,24 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
             project.IsForNativeAot,
             project.ChecksLibraryCaches
         );
+
+    /// <summary>
+    /// A body completes the contract of an annotated member: see <see cref="RefParameters"/> and <see cref="BackingFields"/>. It also
+    /// gives its type a field, if it captures a parameter of the primary constructor or uses the keyword <c>field</c>.
+    /// </summary>
+    private bool MayChangeDeclarations(SyntaxNode body, SymbolMap symbols)
+    {
+        var member = Linked
+            .OwnerOf(body.SyntaxTree)!
+            .GetSemanticModel(body.SyntaxTree)
+            .GetDeclaredSymbol(body.FirstAncestorOrSelf<MemberDeclarationSyntax>()!);
+        return member is null
+            || Linked.Projects.Any(project => project.ContractOf(member) != MemberContract.None)
+            || symbols.Find(member.ContainingType) is not ITypeSymbol edited
+            || !MemberNamesOf(member.ContainingType).SequenceEqual(MemberNamesOf(edited));
+
+        static IEnumerable<string> MemberNamesOf(ITypeSymbol type) => type.GetMembers().Select(one => one.Name);
+    }
 
     /// <summary>An editor makes new options for each snapshot, so build properties are compared by their effects.</summary>
     private bool HasSettingsOf(Snapshot other) =>

@@ -75,6 +75,6 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
     public NameIndex NamesAround(ISymbol member)
     {
         var type = member.OutermostType();
-        return _names.TryGetValue(type, out var index) ? index : _names[type] = new(type);
+        return _names.TryGetValue(type, out var index) ? index : _names[type] = new(type.DeclaringSyntaxReferences);
     }
 }

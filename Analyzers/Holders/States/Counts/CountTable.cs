@@ -185,7 +185,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 count => count with { Ends = [], Terms = [] },
                 (_, same) => same.First() with { Terms = [.. same.SelectMany(count => count.Terms).Distinct()] }
             );
-        var paired = CountScopes.Pair([.. distinct.OrderBy(count => count.Syntax, SourceOrder.Comparer)]);
+        var paired = CountScopes.Pair(graph.InSourceOrder(distinct, count => count.Syntax));
         return _counts[bytes] = paired.ConvertAll(Elements.SummedOverLoop);
     }
 

@@ -20,14 +20,13 @@ internal sealed class FieldTotals(FlowGraph graph, CountTable counts, CountAmoun
     }
 
     /// <summary>Whether a total has each element, and its gauge outlasts the call that registers it.</summary>
-    public static bool IsComplete(Count total, FlowGraph graph) =>
+    public static bool IsComplete(Count total) =>
         !total.IsOfOneElement
         && total.Function.DisposalsOf(total.Syntax) is []
-        && total.Terms.Any(term => PlainSums.IsPlain(total, term, graph));
+        && total.Terms.Any(term => PlainSums.IsPlain(total, term));
 
     /// <summary>A total that has all bytes of a store, for as long as the field has them.</summary>
-    public Count? Of(Chain store) =>
-        With(store, gap => gap == CountGap.None).FirstOrDefault(total => IsComplete(total, graph));
+    public Count? Of(Chain store) => With(store, gap => gap == CountGap.None).FirstOrDefault(IsComplete);
 
     /// <summary>A total that is not seen to measure something else.</summary>
     public Count? PossibleOf(Chain store) =>

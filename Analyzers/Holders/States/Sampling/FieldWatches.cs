@@ -17,7 +17,12 @@ internal sealed class FieldWatches(FlowGraph graph)
         graph.Cancellation
     )
     {
-        IsInFile = graph.Footprint.IsInFile,
+        TokensOf = (file, word) =>
+        {
+            graph.Footprint.AddWord(word);
+            return graph.Code.TokensOf(file, word);
+        },
+        ModelOf = graph.Code.ModelOf,
     };
 
     private ILookup<AccessSlot, WatchCall> Calls =>

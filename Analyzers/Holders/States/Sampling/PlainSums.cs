@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
@@ -21,7 +20,7 @@ internal static class PlainSums
         "ToList",
     ];
 
-    public static bool IsPlain(Count total, Term term, FlowGraph graph)
+    public static bool IsPlain(Count total, Term term)
     {
         var steps = Graphs.Closure([term.Step], step => new[] { step.Previous, step.CalleeExit }.OfType<Step>());
         var measured = steps
@@ -40,9 +39,7 @@ internal static class PlainSums
             from function in computing
             let code = function.Delegate?.Syntax
                 ?? function.Symbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax()
-            let body = code is null
-                ? null
-                : graph.ModelOf(function.Project, code.SyntaxTree).GetOperation(code, graph.Cancellation)
+            let body = code is null ? null : function.Code.OperationOf(code)
             where body is not null
             let present = Comparisons.Present(function.Code, value =>
                 measured.Exists(one => SymbolFacts.Same(one, ExpressionReader.SymbolOf(value)))

@@ -23,7 +23,7 @@ internal sealed record WatchCall(AccessSlot Field, FlowCall Call, bool IsForOwnO
     public static WatchCall? Of(FlowCall call, FlowGraph graph)
     {
         if (
-            graph.ModelOf(call.Caller.Project, call.Syntax.SyntaxTree).GetOperation(call.Syntax, graph.Cancellation)
+            graph.Code.OperationOf(call.Caller.Project.Compilation, call.Syntax, graph.Cancellation)
             is not IInvocationOperation watch
         )
             return null;
