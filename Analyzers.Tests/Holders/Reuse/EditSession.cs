@@ -65,7 +65,7 @@ internal sealed class EditSession
             from file in analysis.Compilation.SyntaxTrees
             from finding in analysis.Findings(analysis.Compilation.GetSemanticModel(file), FlowOptions.Default, Token)
             where finding.Kind == FindingKind.BorrowKept
-            let shown = holders.Complete(finding)
+            let shown = holders.AcceptedPaths.Complete(finding)
             where shown is not null
             select FindingDiagnostic.Create(Descriptors.MT1007BorrowKept, shown);
         var atCalls = analysis.ReferencedHolders(Token).Select(holder => holder.AtCall);

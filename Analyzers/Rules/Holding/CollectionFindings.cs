@@ -77,7 +77,7 @@ internal sealed class CollectionFindings
         var files = stores.SelectMany(store => store.Files).Append(place.Location.SourceTree!).Distinct();
         return stores.Exists(store => store.Verdict.State == HolderState.Uncounted)
             || _holders
-                .PathFindingsIn(files, cancellation)
+                .Paths.FindingsIn(files, cancellation)
                 .Any(finding =>
                     finding is { Kind: FindingKind.BorrowKept, Kept.Field: { } field }
                     && field.Locations.Contains(place.Location)

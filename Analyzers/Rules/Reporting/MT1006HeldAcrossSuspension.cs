@@ -20,7 +20,7 @@ public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006He
 
     /// <summary>A watch or a gauge counts a queue whatever its elements owe.</summary>
     private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) =>
-        finding.Kept is not null && analysis.Holders(cancellationToken).Refutes(finding) ? null : finding;
+        finding.Kept is not null && analysis.Holders(cancellationToken).Paths.Refutes(finding) ? null : finding;
 
     private protected override void Register(RuleContext context)
     {

@@ -13,5 +13,5 @@ public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, 
         Finding finding,
         SharedAnalysis analysis,
         CancellationToken cancellationToken
-    ) => analysis.Holders(cancellationToken).Complete(finding);
+    ) => analysis.Holders(cancellationToken).AcceptedPaths.Complete(finding);
 }

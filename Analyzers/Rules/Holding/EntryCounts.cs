@@ -1,0 +1,39 @@
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Paths.Verdicts;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Rules.Holding;
+
+/// <summary>Counts the findings of both engines that an entry of the baseline would accept. Thread-safe.</summary>
+internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
+{
+    public EntryMatch MatchIn(Compilation project, CancellationToken cancellation) =>
+        new(project, target => CountAcceptedBy(target, cancellation));
+
+    /// <summary>The number of holders that need an entry. A <see cref="MemberPart"/> counts as one.</summary>
+    public int CountAcceptedBy(EntryTarget target, CancellationToken cancellation)
+    {
+        var holders =
+            from holder in found.Holders
+            where holder.Kind != HolderKind.Unchecked && target.Contains(holder.Location)
+            where
+                holder.State >= HolderState.Undecided
+                || holder.Stores.Any(store => paths.About(store, cancellation).Any())
+            select MemberPart.OfHolder(holder.Kind, holder.Symbol) ?? (object)holder.Location;
+        var borrows =
+            from kept in paths.FindingsIn(target.Declarations.Select(code => code.SyntaxTree), cancellation)
+            where kept.Kind == FindingKind.BorrowKept && target.Contains(kept.Location) && !paths.Refutes(kept)
+            select paths.PartOf(kept) ?? (object)kept.Location;
+        return target.Entry switch
+        {
+            // A collection is listed by its declaration, and needs no flow.
+            var entry when entry.IsOf(Descriptors.MT1011UncountedCollection) => target.Symbol is ITypeSymbol type
+            && entry.Part is null
+                ? type.GetMembers().OfType<IFieldSymbol>().Count()
+                : 1,
+            { Part: { } part } => holders.Concat(borrows).Contains(new MemberPart(target.Member, part)) ? 1 : 0,
+            var entry => (entry.IsOf(Descriptors.MT1007BorrowKept) ? borrows : holders).Distinct().Count(),
+        };
+    }
+}
