@@ -24,8 +24,8 @@ internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder
             .ToList();
         var hasStopped = holders.Failure is not null || holders.Holders.Any(holder => holder.IsLimit);
         var ofHolders =
-            from target in holders.EntryMatchIn(linked, default).TargetsOf(entries)
-            let hasHolder = holders.CountAcceptedBy(target, default) > 0
+            from target in holders.Entries.MatchIn(linked, default).TargetsOf(entries)
+            let hasHolder = holders.Entries.CountAcceptedBy(target, default) > 0
             select new EntryUse(target.Entry, target.Member, hasHolder, hasStopped && !hasHolder && !IsCounted(target));
         var ofLenders =
             from entry in entries.Where(LimitEntries.IsOne)

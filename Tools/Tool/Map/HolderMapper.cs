@@ -73,7 +73,7 @@ internal sealed class HolderMapper(HolderFindings findings)
     private bool IsAccepted(Holder holder, HolderStore store) =>
         findings.IsGenerated(holder)
         || findings.Acceptances.Cover(holder)
-        || (MayHaveAcceptedBorrow(store) && findings.IsBorrowAccepted(store, default));
+        || (MayHaveAcceptedBorrow(store) && findings.AcceptedPaths.IsBorrowAccepted(store, default));
 
     /// <summary>The paths are slow, so they run only if something can accept their MT1007.</summary>
     private bool MayHaveAcceptedBorrow(HolderStore store) =>
@@ -87,11 +87,11 @@ internal sealed class HolderMapper(HolderFindings findings)
     /// <summary>A check shows MT1007 for such a store, whatever the holder analysis says.</summary>
     private bool IsKeptBorrow(HolderStore store) =>
         !store.Verdict.OverrulesPaths
-        && findings.About(store, default).Any(finding => finding.Kind == FindingKind.BorrowKept);
+        && findings.Paths.About(store, default).Any(finding => finding.Kind == FindingKind.BorrowKept);
 
     private StoreVerdict VerdictOfPaths(HolderStore store)
     {
-        var found = findings.About(store, default).ToList();
+        var found = findings.Paths.About(store, default).ToList();
         if (found.Exists(finding => finding.Kind != FindingKind.Undecided))
             return new(HolderState.Uncounted, "'memtrace check' finds their count missing or wrong");
         return found.Count > 0
