@@ -118,7 +118,7 @@ public sealed class Consumers : IAsyncLifetime
     private void LayOut()
     {
         _user.Write("Directory.Build.props", ConsumerSources.BuildProperties(CompilerServer.IdOf(_user)));
-        LayOut(Readme, "", ("ApplyPath.cs", ReadmeTests.Example("ApplyPath")), ("Mirror.cs", ReadmeTests.Example("Mirror")));
+        LayOut(Readme, "", ("ApplyPath.cs", ReadmeTests.BranchingApply), ("Applier.cs", ReadmeTests.Example("Applier")));
         LayOut(RuntimeOnly, RuntimeReference, s_leak);
         LayOut(Transitive, """<ItemGroup><ProjectReference Include="../Readme/Readme.csproj" /></ItemGroup>""", ("Leak.cs", "namespace Transitive;\n" + ConsumerSources.LeakingApply));
         LayOut(

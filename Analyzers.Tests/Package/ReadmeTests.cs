@@ -8,13 +8,26 @@ namespace MemTrace.Analyzers.Tests.Package;
 [Collection(PackageCollection.Name)]
 public sealed partial class ReadmeTests(Consumers consumers)
 {
-    /// <summary>The README and a page of the manual, which each show an example with its message.</summary>
-    private static readonly string s_readme =
-        File.ReadAllText(Path.Combine(Repository.Folder, "README.md")) + File.ReadAllText(Path.Combine(Repository.Folder, "docs", "reference", "runtime", "entry-cache.md"));
+    /// <summary>Its finding has a path of several steps.</summary>
+    public const string BranchingApply = """
+        using MemTrace;
+
+        public sealed class ApplyPath(EntryCache cache, MemoryTrace trace)
+        {
+            public int Apply(long first, long end, bool trackApplies)
+            {
+                using CachedEntries committed = cache.CopyRange(first, end);
+                if (trackApplies)
+                    trace.Report(committed);
+                return committed.Count;
+            }
+        }
+        """;
+
+    private static readonly string s_readme = File.ReadAllText(Path.Combine(Repository.Folder, "README.md"));
 
     [Theory]
-    [InlineData("Mirror.cs")]
-    [InlineData("ApplyPath.cs")]
+    [InlineData("Applier.cs")]
     public void Readme_Example_GetsTheFindingThatItShows(string file)
     {
         SarifResult finding = Assert.Single(consumers.Findings(Consumers.Readme), found => found.Location.FileName == file);
@@ -26,7 +39,7 @@ public sealed partial class ReadmeTests(Consumers consumers)
     }
 
     [Fact]
-    public void Readme_Example_HasATextForEachStepInTheSarifLog()
+    public void Finding_HasATextForEachStepInTheSarifLog()
     {
         using JsonDocument log = JsonDocument.Parse(File.ReadAllText(Path.Combine(consumers.Folder(Consumers.Readme), "findings.sarif")));
         JsonElement finding = log.RootElement.GetProperty("runs")[0].GetProperty("results").EnumerateArray()

@@ -222,6 +222,8 @@ internal static class FindingBuilder
         properties[FindingProperties.KeptOn] = verdict.KeptOn.ToString();
         if (verdict.IsAlsoReportedTwice)
             properties[FindingProperties.AlsoReportedTwice] = "true";
+        if (verdict.Origin?.Source is { Portion: Portion.None, Loan: Loan.None })
+            properties[FindingProperties.ArrivesCounted] = "true";
         if (verdict.Uncounted is { } change)
             properties[FindingProperties.Uncounted] = change.ToString();
         if (verdict.ReportingOwner?.Site is SourceSite owner)

@@ -24,6 +24,9 @@ internal static class FindingProperties
     /// <summary>Present if the copy lacks a report on one path and has two on another.</summary>
     public const string AlsoReportedTwice = "alsoReportedTwice";
 
+    /// <summary>Present if a contract says that the copy was counted before the member got it.</summary>
+    public const string ArrivesCounted = "arrivesCounted";
+
     /// <summary>The documentation ID of the field or property that should own the copy, or of the member that has <see cref="KeeperParameter"/>.</summary>
     public const string Keeper = "keeper";
 

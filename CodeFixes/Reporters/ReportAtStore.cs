@@ -63,7 +63,7 @@ internal static class ReportAtStore
             ? TraceChoice.Proposals(fault, Key, suffix: "", Reports).Where(proposal => !proposal.IsAmbiguous)
         : null;
 
-    private static bool LacksReport(Diagnostic finding) =>
+    public static bool LacksReport(Diagnostic finding) =>
         finding.Id == Descriptors.MT1001NeverReported.Id || finding.Id == Descriptors.MT1002NotReportedOnEveryPath.Id;
 
     private static IEnumerable<SourceEdit> Reports(Fault fault) =>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Reporters;
 using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 
@@ -47,6 +48,12 @@ internal sealed record Finding(
     /// <summary>The lender whose limits it stands for. Null for any other finding.</summary>
     public string? LimitOf { get; init; }
 
+    /// <inheritdoc cref="LaterReports.IsOne"/>
+    public bool IsLaterReport { get; init; }
+
+    /// <inheritdoc cref="LaterReports.MayReach"/>
+    public bool MayReachLaterReport { get; init; }
+
     /// <summary>The other projects that the bytes pass. A check without them does not find it.</summary>
     public IReadOnlyList<(string Path, string Framework)> FoundThrough { get; init; } = [];
 
@@ -90,6 +97,8 @@ internal sealed record Finding(
             Part = MemberPart.From(diagnostic),
             Source = diagnostic.Properties.GetValueOrDefault(FindingProperties.Lender),
             LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
+            IsLaterReport = LaterReports.IsOne(diagnostic),
+            MayReachLaterReport = LaterReports.MayReach(diagnostic),
         };
 
     /// <summary>Each finding once, the most severe first. It stays suppressed only if it is suppressed everywhere.</summary>
