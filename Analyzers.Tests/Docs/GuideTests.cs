@@ -19,6 +19,9 @@ public sealed partial class GuideTests(InstalledTool tool)
         app.MapGet("/id", () => Environment.ProcessId);
         app.MapGet("/live", () =>
         {
+            // Garbage that waits for a finalizer is promoted too.
+            GC.Collect();
+            GC.WaitForPendingFinalizers();
             GC.Collect();
             return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
         });
