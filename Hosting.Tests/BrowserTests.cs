@@ -92,21 +92,28 @@ public sealed class BrowserTests : HostTest
         await StartAsync("SampleInterval=01:00:00");
         var outbox = new Outbox();
         Type odd = TypeWithAStaticBuffer("x<b>y</b>" + new string('z', 100));
-        IDisposable watch = Root.WatchAll(outbox, odd);
+        var tiny = new Configured(null!, null!, new System.ComponentModel.Design.ServiceContainer());
+        IDisposable watch = Root.WatchAll(outbox, odd, tiny);
         Root.Measure();
         App.Services.GetRequiredService<MemoryHistory>().Record();
-        outbox.Add(1 << 20);
-        Root.Measure();
+        outbox.Add(40_000_000);
         GC.Collect();
+        Root.Measure();
 
         IPage page = await OpenAsync(browser);
 
-        await ShowsAsync(page, "#holders li", "Outbox._unsent+1.0 MB");
+        await ShowsAsync(page, "#holders", "Outbox._unsent+40.0 MB");
+        await ShowsAsync(page, "#holders", "1 × Byte[] (40.0 MB)");
+        await ShowsAsync(page, "#figures", "Growing most+40.0 MBOutbox._unsent");
+        await ShowsAsync(page, "#figures", "of the live heap");
+        await ShowsAsync(page, "#read-at", "s ago");
+        await ShowsAsync(page, "#holders", "smaller holders");
         await ShowsAsync(page, "#holders", "x<b>y</b>");
-        await ShowsAsync(page, "#roots", "2 roots are left");
-        await ShowsAsync(page, "#roots", "was outside the roots. To see what is outside, run memtrace measure.");
+        await ShowsAsync(page, "#roots", "3 roots are left");
+        await ShowsAsync(page, "#holders", "Run memtrace measure to see what keeps it.");
+        Assert.Null(await page.QuerySelectorAsync("section:not([hidden]) #tree"));
         Assert.True(
-            await page.EvaluateExpressionAsync<bool>("document.querySelector('#holders .growth').offsetWidth > 200")
+            await page.EvaluateExpressionAsync<bool>("document.querySelector('#holders .growth').offsetWidth > 0")
         );
         Assert.Empty(await page.QuerySelectorAllAsync("b"));
         Assert.Equal(PhoneWidth, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
@@ -114,7 +121,7 @@ public sealed class BrowserTests : HostTest
         watch.Dispose();
         await ShowsAsync(page, "#roots", "No root is left");
         Assert.Empty(_errors);
-        GC.KeepAlive(outbox);
+        GC.KeepAlive((outbox, tiny));
     }
 
     [Fact]
@@ -174,7 +181,7 @@ public sealed class BrowserTests : HostTest
             .DefineType(name);
         builder.DefineField("Bytes", typeof(byte[]), FieldAttributes.Public | FieldAttributes.Static);
         Type type = builder.CreateType();
-        type.GetField("Bytes")!.SetValue(null, new byte[1000]);
+        type.GetField("Bytes")!.SetValue(null, new byte[20_000_000]);
         return type;
     }
 

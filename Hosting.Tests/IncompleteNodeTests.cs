@@ -27,7 +27,7 @@ public sealed class IncompleteNodeTests : HostTest
 
         Assert.Collection(
             Warnings,
-            line => Assert.Contains("'store/first'", line, StringComparison.Ordinal),
+            line => Assert.Matches("'store/first'.*The gauge is negative", line),
             line => Assert.Contains("'store/second'", line, StringComparison.Ordinal)
         );
     }

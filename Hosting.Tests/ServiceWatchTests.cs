@@ -113,20 +113,23 @@ public sealed class ServiceWatchTests : HostTest
     [Fact]
     public async Task Report_HasTheHolders_TheirGrowth_AndWhatIsOutside()
     {
+        DateTimeOffset startedAt = DateTimeOffset.UtcNow;
         await StartAsync("WatchesServices=true SampleInterval=01:00:00");
         byte[] outside = new byte[8 * Size];
         Outbox.Add(Size);
         Root.Measure();
         App.Services.GetRequiredService<MemoryHistory>().Record();
         Outbox.Add(2 * Size);
-        Root.Measure();
         GC.Collect();
+        Root.Measure();
 
         JsonNode recount = (await ReportAsync())["recount"]!;
 
         JsonNode first = recount["holders"]![0]!;
         Assert.Equal(("Outbox._unsent", 2 * Size + 24), ((string?)first["name"], (long)first["growthBytes"]!));
-        Assert.Equal(1, (int)recount["roots"]!);
+        Assert.Equal(("Byte[]", 2), ((string?)first["types"]![0]!["name"], (int)first["types"]![0]!["count"]!));
+        Assert.Equal((1, 0), ((int)recount["roots"]!, (int)recount["skippedObjects"]!));
+        Assert.InRange((double)recount["ageSeconds"]!, 0, (DateTimeOffset.UtcNow - startedAt).TotalSeconds);
         Assert.InRange(
             (long)recount["liveHeap"]!["outsideBytes"]!,
             7 * Size,
@@ -134,6 +137,38 @@ public sealed class ServiceWatchTests : HostTest
         );
         GC.KeepAlive(outside);
     }
+
+    [Fact]
+    public async Task HeapThatIsMostlyUnseen_IsLoggedOnce_WithTheNextSteps()
+    {
+        await StartAsync("WatchesServices=true SampleInterval=00:00:00.01");
+        byte[] outside = new byte[16 * Size];
+        GC.Collect();
+        Root.Measure();
+
+        await UntilAsync(() => Warnings().Length > 0);
+        App.Services.GetRequiredService<UnseenHeapMonitor>().LogOnce();
+
+        Assert.Matches(@"memtrace measure.*WatchAll\(typeof", Assert.Single(Warnings()));
+        GC.KeepAlive(outside);
+
+        string[] Warnings() =>
+            [
+                .. App
+                    .Services.GetFakeLogCollector()
+                    .GetSnapshot()
+                    .Where(line => line.Id.Name == "HeapUnseen")
+                    .Select(line => line.Message),
+            ];
+    }
+
+    [Theory]
+    [InlineData(32, 40, false)]
+    [InlineData(33, 40, true)]
+    [InlineData(100, 400, false)]
+    [InlineData(101, 400, true)]
+    public void UnseenHeap_IsNoticeable_AboveAQuarterAnd32MB(long outside, long live, bool isNoticeable) =>
+        Assert.Equal(isNoticeable, UnseenHeapMonitor.IsNoticeable(outside * 1_000_000, live * 1_000_000));
 }
 
 internal sealed class Outbox

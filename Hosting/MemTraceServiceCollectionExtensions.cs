@@ -35,6 +35,7 @@ public static class MemTraceServiceCollectionExtensions
             services.AddLogging().AddMetrics();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
             services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>().AddSingleton<IncompleteMonitor>();
+            services.AddSingleton<UnseenHeapMonitor>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);

@@ -28,8 +28,12 @@ internal sealed class IncompleteMonitor(MemoryTrace root, GuardedLogger logger)
     {
         foreach (MemoryTrace node in root.FindIncompleteNodes().Where(IsNew).Take(MaxLoggedAtOnce))
         {
+            // A reading may have succeeded meanwhile.
+            if (node.FindIncompleteReason() is not { } reason)
+                continue;
+
             _logged.Add(node, null);
-            logger.NodeIncomplete(node.FullName());
+            logger.NodeIncomplete(node.FullName(), reason);
         }
     }
 

@@ -194,8 +194,16 @@ internal static partial class Log
         21,
         LogLevel.Warning,
         "A gauge or a watched field of '{Node}' could not be read in full, so limits may not see its bytes. "
-            + "Check that its function neither throws nor waits. With WatchAll, the trace's LastRecount has the reason. "
-            + "This is logged once for each node."
+            + "{Reason} This is logged once for each node."
     )]
-    public static partial void NodeIncomplete(this ILogger logger, string node);
+    public static partial void NodeIncomplete(this ILogger logger, string node, string reason);
+
+    [LoggerMessage(
+        22,
+        LogLevel.Warning,
+        "At the last full collection, {OutsideBytes} of {LiveBytes} live bytes were outside the watched roots, so the trace and its "
+            + "limit do not see them. Run 'memtrace measure' to see what keeps them. If that is a static field, add its class "
+            + "with WatchAll(typeof(…)). This is logged once."
+    )]
+    public static partial void HeapUnseen(this ILogger logger, long outsideBytes, long liveBytes);
 }

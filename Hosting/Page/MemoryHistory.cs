@@ -9,7 +9,6 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
 
     private readonly ConcurrentQueue<MemorySample> _samples = new();
     private volatile bool _isEnabled;
-    private volatile LiveHeap? _liveHeap;
 
     public void Enable() => _isEnabled = true;
 
@@ -21,7 +20,7 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
             ? RecountSummary.Of(
                 recount,
                 _samples.FirstOrDefault(sample => sample.Holders is not null),
-                UpdateLiveHeap(recount)
+                recount.IsIncomplete ? trace.FindIncompleteReason() : null
             )
             : null;
 
@@ -33,10 +32,5 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
         if (_samples.Count == Capacity)
             _samples.TryDequeue(out _);
         _samples.Enqueue(MemorySample.Now(trace, pressure));
-        if (trace.LastRecount is { } recount)
-            UpdateLiveHeap(recount);
     }
-
-    private LiveHeap? UpdateLiveHeap(MemoryRecount recount) =>
-        _liveHeap = LiveHeap.Update(_liveHeap, recount.HeldBytes);
 }

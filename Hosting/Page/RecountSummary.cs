@@ -10,15 +10,18 @@ internal sealed record RecountSummary(
     int OmittedCount,
     long OmittedBytes,
     DateTimeOffset? GrowthSince,
-    LiveHeap? LiveHeap
+    LiveHeap? LiveHeap,
+    double AgeSeconds,
+    int SkippedObjects,
+    string? IncompleteReason
 )
 {
     private const int MaxHolders = 20;
 
     /// <param name="recount">The last reading.</param>
     /// <param name="oldest">The oldest sample that has holders, if any.</param>
-    /// <param name="liveHeap">Null before the first full collection.</param>
-    public static RecountSummary Of(MemoryRecount recount, MemorySample? oldest, LiveHeap? liveHeap)
+    /// <param name="incompleteReason">Null if it is complete.</param>
+    public static RecountSummary Of(MemoryRecount recount, MemorySample? oldest, string? incompleteReason)
     {
         HolderRow[] rows = [.. recount.Holders.Take(MaxHolders).Select(RowOf)];
         return new(
@@ -30,15 +33,28 @@ internal sealed record RecountSummary(
             recount.Holders.Count - rows.Length,
             recount.HeldBytes - rows.Sum(row => row.Bytes),
             oldest?.Time,
-            liveHeap
+            recount is { LiveHeapBytes: { } live, OutsideBytes: { } outside }
+                ? new(live, outside, UnseenHeapMonitor.IsNoticeable(outside, live))
+                : null,
+            Math.Max(0, (DateTimeOffset.UtcNow - recount.ReadAt).TotalSeconds),
+            recount.SkippedObjects,
+            incompleteReason
         );
 
         HolderRow RowOf(RecountedHolder holder)
         {
             long? before = oldest?.Holders!.Where(old => old.Name == holder.Name).Sum(old => old.Bytes);
-            return new(holder.Name, holder.Bytes, holder.BufferBytes, holder.Bytes - before ?? 0);
+            return new(holder.Name, holder.Bytes, holder.BufferBytes, holder.Bytes - before ?? 0, holder.Types);
         }
     }
 }
 
-internal sealed record HolderRow(string Name, long Bytes, long BufferBytes, long GrowthBytes);
+internal sealed record HolderRow(
+    string Name,
+    long Bytes,
+    long BufferBytes,
+    long GrowthBytes,
+    IReadOnlyList<RecountedType> Types
+);
+
+internal sealed record LiveHeap(long Bytes, long OutsideBytes, bool IsNoticeable);

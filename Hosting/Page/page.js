@@ -20,10 +20,12 @@
  *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null,
  *   estimatedBytes: number | null }} CacheRow
  * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
- * @typedef {{ name: string, bytes: number, bufferBytes: number, growthBytes: number }} HolderRow
+ * @typedef {{ name: string, bytes: number, bufferBytes: number, growthBytes: number,
+ *   types: { name: string, count: number, bytes: number }[] }} HolderRow
+ * @typedef {{ bytes: number, outsideBytes: number, isNoticeable: boolean }} LiveHeap
  * @typedef {{ roots: number, heldBytes: number, countedBytes: number, isIncomplete: boolean, holders: HolderRow[],
- *   omittedCount: number, omittedBytes: number, growthSince: string | null,
- *   liveHeap: { bytes: number, outsideBytes: number } | null }} Recount
+ *   omittedCount: number, omittedBytes: number, growthSince: string | null, liveHeap: LiveHeap | null,
+ *   ageSeconds: number, skippedObjects: number, incompleteReason: string | null }} Recount
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
  *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
@@ -103,6 +105,12 @@ function age(seconds) {
 
 /** @type {(number: number, one: string, many: string) => string} */
 const count = (number, one, many) => `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
+
+/** @type {(part: number, whole: number) => string} */
+const percent = (part, whole) => `${Math.round((100 * part) / (whole || 1))}%`;
+
+/** @type {(part: number, whole: number) => boolean} */
+const isWorthShowing = (part, whole) => part > 0 && part >= whole / 100;
 
 /** @type {(trace: Statistics, part: string) => number} */
 const bytesOf = (trace, part) =>
@@ -248,6 +256,17 @@ function showProcess({ history, current, source, limitBytes }) {
 const figure = (name, value, note, style = "") =>
     element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
 
+/** @type {(recount: Recount) => Element[]} */
+function recountFigures({ holders, heldBytes, liveHeap }) {
+    const [grown] = holders.filter(({ growthBytes }) => isWorthShowing(growthBytes, heldBytes)).sort((a, b) => b.growthBytes - a.growthBytes);
+    return [
+        grown ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name) : figure("Growing most", "None", "by 1% of the total"),
+        liveHeap
+            ? figure("Unseen", percent(liveHeap.outsideBytes, liveHeap.bytes), "of the live heap", liveHeap.isNoticeable ? "High" : "")
+            : figure("Unseen", "Unknown", "before a full collection"),
+    ];
+}
+
 /** @type {(report: MemoryReport, hasRequests: boolean) => void} */
 function showFigures(report, hasRequests) {
     const { current, source, limitBytes, traceLimitBytes, level, isStalled, measures, evictions, caches } = report;
@@ -261,6 +280,7 @@ function showFigures(report, hasRequests) {
         figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
         measured !== undefined && figure(measured, size(usedBytes), of(limitBytes)),
         figure("Managed heap", size(heapBytes), "with garbage"),
+        ...(report.recount ? recountFigures(report.recount) : []),
         (limitBytes !== null || traceLimitBytes !== null || level !== "Normal") &&
             figure(
                 "Pressure",
@@ -404,39 +424,72 @@ function cacheItem(cache, node) {
  * The end of the bar, in another color, is what the holder has gained.
  * @type {(holder: HolderRow, fullBytes: number) => Element}
  */
-function recountItem({ name, bytes, growthBytes }, fullBytes) {
+function recountItem({ name, bytes, growthBytes, types }, fullBytes) {
     const gain = Math.max(0, growthBytes);
     const growth = growthBytes ? small(`${gain ? "+" : "−"}${size(Math.abs(growthBytes))}\u2002`) : "";
     const shares = [
         { style: "trace", bytes: bytes - gain },
         { style: "growth", bytes: gain },
     ];
-    return element("li", {}, row(name, element("span", {}, growth, size(bytes))), segmentedBar(shares, fullBytes));
+    const content = types
+        .filter((type) => isWorthShowing(type.bytes, bytes))
+        .map((type) => `${type.count.toLocaleString("en")} × ${type.name} (${size(type.bytes)})`);
+    return element(
+        "li",
+        {},
+        row(name, element("span", {}, growth, size(bytes))),
+        segmentedBar(shares, fullBytes),
+        small(content.join(", ")),
+    );
+}
+
+/** @type {(liveHeap: LiveHeap, fullBytes: number) => Element} */
+function outsideItem({ bytes, outsideBytes }, fullBytes) {
+    return element(
+        "li",
+        {},
+        row(element("em", {}, "Outside the roots"), size(outsideBytes)),
+        segmentedBar([{ style: "other", bytes: outsideBytes }], fullBytes),
+        element(
+            "small",
+            {},
+            `Of ${size(bytes)} at the last full collection. Run `,
+            element("code", {}, "memtrace measure"),
+            " to see what keeps it. ",
+            element("code", {}, "WatchAll(typeof(…))"),
+            " adds the static fields of a class.",
+        ),
+    );
 }
 
 /** @type {(recount: Recount) => Content[]} */
-function describeRoots({ roots, heldBytes, countedBytes, isIncomplete, growthSince, liveHeap }) {
+function describeRoots({ roots, heldBytes, countedBytes, skippedObjects, growthSince, liveHeap }) {
     return [
-        isIncomplete ? element("span", { class: "High" }, "Incomplete: the walk has missed a part. ") : "",
         roots
             ? `${count(roots, "root is left, and holds", "roots are left, and hold")} ${size(heldBytes)}. `
             : "No root is left: all were garbage collected or unregistered. ",
         `The rest of the trace counts ${size(countedBytes)}. `,
+        skippedObjects ? `Skipped ${count(skippedObjects, "object", "objects")} whose type cannot be read. ` : "",
         growthSince ? `Growth is since ${new Date(growthSince).toLocaleTimeString()}. ` : "",
-        liveHeap
-            ? `At the last full collection, ${size(liveHeap.outsideBytes)} of the live heap's ${size(liveHeap.bytes)} was outside the roots. `
-            : "The live heap is not known before the first full collection. ",
-        "To see what is outside, run ",
-        element("code", {}, "memtrace measure"),
-        ".",
+        ...(liveHeap ? [] : ["To see what is outside the roots, run ", element("code", {}, "memtrace measure"), "."]),
     ];
 }
 
 /** @type {(recount: Recount) => void} */
 function showRecount(recount) {
-    const { holders, omittedCount, omittedBytes } = recount;
-    const rest = element("li", {}, row(count(omittedCount, "more holder", "more holders"), size(omittedBytes)));
-    fill("holders", [...holders.map((holder) => recountItem(holder, holders[0].bytes)), omittedCount ? rest : ""]);
+    const { holders, heldBytes, omittedCount, liveHeap, ageSeconds, isIncomplete, incompleteReason } = recount;
+    const outsideBytes = liveHeap?.outsideBytes ?? 0;
+    const fullBytes = Math.max(1, outsideBytes, holders[0]?.bytes ?? 0);
+    const large = holders.filter(({ bytes }) => isWorthShowing(bytes, heldBytes + outsideBytes));
+    const items = large.map((holder) => recountItem(holder, fullBytes));
+    if (liveHeap) items.splice(large.filter(({ bytes }) => bytes >= outsideBytes).length, 0, outsideItem(liveHeap, fullBytes));
+    const smallCount = holders.length - large.length + omittedCount;
+    const smallBytes = large.reduce((rest, { bytes }) => rest - bytes, heldBytes);
+    if (smallCount) items.push(element("li", {}, row(count(smallCount, "smaller holder", "smaller holders"), size(smallBytes))));
+    fill("holders", items);
+    fill("read-at", [`read ${age(Math.max(1, ageSeconds))} ago`]);
+    fill("incomplete", [`Incomplete. ${incompleteReason ?? "The walk has missed a part."}`]);
+    byId("incomplete").hidden = !isIncomplete;
     fill("roots", describeRoots(recount));
     reveal("holders", true);
 }
@@ -451,6 +504,9 @@ function show(report, path) {
     );
     showFigures(report, hasRequests);
     if (report.recount) showRecount(report.recount);
+    // A root without children would only repeat the total of the holders.
+    const hasTree = !report.recount || path.length > 0 || report.tree.children.length > 0;
+    for (const id of ["tree", "nodes"]) byId(id).closest("section")?.toggleAttribute("hidden", !hasTree);
     showNodes(report);
     showParts(report, usedParts);
     showProcess(report);

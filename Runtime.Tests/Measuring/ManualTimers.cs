@@ -9,7 +9,9 @@ internal sealed class ManualTimers : TimeProvider
 
     public long Milliseconds { get; set; }
 
-    public ReadingClock Clock => new(this, () => TimeSpan.FromMilliseconds(_workMilliseconds));
+    public long HeapBytes { get; set; }
+
+    public ReadingClock Clock => new(this, () => TimeSpan.FromMilliseconds(_workMilliseconds), () => HeapBytes);
 
     public override long TimestampFrequency => 1000;
 

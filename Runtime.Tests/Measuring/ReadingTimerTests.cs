@@ -2,16 +2,50 @@ namespace MemTrace.Tests.Measuring;
 
 public sealed class ReadingTimerTests : MeasuringTest
 {
+    private int _walks;
+
     private ManualTimers.ManualTimer Timer => Assert.Single(Timers.Running);
 
     [Fact]
     public void SlowWalks_GetLongerPauses_AndGaugesDoNot()
     {
         Root.Gauge(this, _ => 1);
-        Root.Watch(this, _ => Timers.Work(1000));
+        WatchWithWork(milliseconds: 900);
 
         Assert.Equal([1, 1], PausesAfterATick());
-        Assert.Equal([1, 99], PausesAfterATick());
+        Assert.Equal([1, 9.1], PausesAfterATick());
+        Assert.Equal(89.1, SecondsUntilAWalk());
+    }
+
+    [Theory]
+    [InlineData(100, 163, 89.1)]
+    [InlineData(100, 164, 9.1)]
+    [InlineData(400, 499, 89.1)]
+    [InlineData(400, 500, 9.1)]
+    public void HeapThatGrowsByAQuarterAnd64MB_EndsThePause_WithinATenthOfACore(int before, int after, double seconds)
+    {
+        Timers.HeapBytes = before * 1_000_000L;
+        WatchWithWork(milliseconds: 900);
+        SecondsUntilAWalk();
+        SecondsUntilAWalk();
+
+        Timers.HeapBytes = after * 1_000_000L;
+
+        Assert.Equal([seconds, 89.1], [SecondsUntilAWalk(), SecondsUntilAWalk()]);
+    }
+
+    [Fact]
+    public void BurstLateInAPause_IsSeenWithinASecond()
+    {
+        WatchWithWork(milliseconds: 900);
+        SecondsUntilAWalk();
+        SecondsUntilAWalk();
+        for (int tick = 0; tick < 30; tick++)
+            WaitForATick();
+
+        Timers.HeapBytes = 100_000_000;
+
+        Assert.Equal(1, SecondsUntilAWalk());
     }
 
     [Fact]
@@ -38,15 +72,14 @@ public sealed class ReadingTimerTests : MeasuringTest
     [Fact]
     public void WatchedBytesUnderALimit_AreReadMoreOften_AtOnce()
     {
-        Root.Child("a").Watch(this, _ => Timers.Work(900));
-        PausesAfterATick();
-        Assert.Equal([89.1], PausesAfterATick());
+        WatchWithWork(milliseconds: 900);
+        SecondsUntilAWalk();
+        SecondsUntilAWalk();
         Timers.Milliseconds += 100;
 
         Root.LimitsWatchedBytes = true;
 
-        Assert.Equal(9, Timer.Pause.TotalSeconds);
-        Assert.Equal([9.1], PausesAfterATick());
+        Assert.Equal([9, 9.1], [SecondsUntilAWalk(), SecondsUntilAWalk()]);
     }
 
     [Fact]
@@ -114,6 +147,26 @@ public sealed class ReadingTimerTests : MeasuringTest
 
         // A clock of the process or the system would give the later call the higher value.
         Assert.True(ofNewThread < ofThisThread);
+    }
+
+    private void WatchWithWork(int milliseconds) =>
+        Root.Child("a").Watch(this, self => (self._walks++, Timers.Work(milliseconds)));
+
+    // The timer of the watches is the last one.
+    private long WaitForATick()
+    {
+        long pause = (long)Math.Round(Timers.Running[^1].Pause.TotalMilliseconds);
+        Timers.Milliseconds += pause;
+        Timers.Running[^1].Fire();
+        return pause;
+    }
+
+    private double SecondsUntilAWalk()
+    {
+        long milliseconds = 0;
+        for (int before = _walks; _walks == before; )
+            milliseconds += WaitForATick();
+        return milliseconds / 1000.0;
     }
 
     private double[] PausesAfterATick()

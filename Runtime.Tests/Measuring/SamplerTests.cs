@@ -30,20 +30,24 @@ public sealed class SamplerTests : MeasuringTest
         Assert.Null(await seen.Task.WaitAsync(TimeSpan.FromMinutes(5), TestContext.Current.CancellationToken));
     }
 
-    [Fact]
-    public void ReadingWithoutMemory_IsIncomplete()
+    [Theory]
+    [InlineData(int.MaxValue, "The reading has run out of memory.")]
+    [InlineData(-1, "The reading has failed with OverflowException: ")]
+    public void ReadingThatThrows_IsIncomplete_AndItsTimerGoesOn(int length, string reason)
     {
-        var sampler = new FullHeapSampler(Timers.Clock);
+        var sampler = new FailingSampler(Timers.Clock, length);
         sampler.Add(Registration<long>.Create(Root, this, _ => 1, kind: null));
 
-        sampler.Read();
+        Assert.Single(Timers.Running).Fire();
 
         Assert.True(Root.Snapshot().IsIncomplete);
+        Assert.StartsWith(reason, sampler.FindFailure(Root));
+        Assert.Equal((false, 1), (sampler.Timer.IsReading, Timers.Running[0].Pause.TotalSeconds));
         GC.KeepAlive(sampler);
     }
 
-    private sealed class FullHeapSampler(ReadingClock clock) : Sampler<long>(clock)
+    private sealed class FailingSampler(ReadingClock clock, int length) : Sampler<long>(clock)
     {
-        protected override Sample[] TakeSamples(Reading<long> reading) => new Sample[int.MaxValue];
+        protected override Sample[] TakeSamples(Reading<long> reading) => new Sample[length];
     }
 }

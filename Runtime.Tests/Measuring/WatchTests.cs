@@ -86,6 +86,9 @@ public sealed class WatchTests : MeasuringTest
         Root.Measure();
 
         Assert.Equal([true, true, false], Root.Snapshot().Children.Select(child => child.IsIncomplete));
+        Assert.Equal("The function has thrown InvalidOperationException.", Root.Child("a").FindIncompleteReason());
+        Assert.EndsWith("which is a Task<Byte[]>.", Root.Child("b").FindIncompleteReason());
+        Assert.Equal((null, null), (Root.Child("c").FindIncompleteReason(), Root.FindIncompleteReason()));
     }
 
     [Fact]

@@ -43,6 +43,7 @@ public sealed class WeakCallTests : MeasuringTest
     [InlineData(nameof(Plugin.WatchSingleton))]
     [InlineData(nameof(Plugin.GaugeSingleton))]
     [InlineData(nameof(Plugin.WatchCollection))]
+    [InlineData(nameof(Plugin.WatchAllStatics))]
     [InlineData(nameof(Plugin.GaugeLibraryTypeByLambda))]
     [InlineData(nameof(Plugin.GaugeLibraryTypeByMethod))]
     public async Task Registration_KeepsNoPluginLoaded(string method) =>

@@ -16,6 +16,7 @@ public sealed class AssertionTests : MeasuringTest
 
         Assert.Equal(
             """
+            100,000 bytes are not counted. That is the size of Store.Backlog.
             The roots hold 109,000 bytes in buffers, and the trace counts 9,000.
               100,000  Store.Backlog
                 9,000  Catalog.Prices
@@ -33,7 +34,7 @@ public sealed class AssertionTests : MeasuringTest
     {
         RecountedHolder[] holders =
         [
-            .. Enumerable.Range(0, 12).Select(at => new RecountedHolder($"A.f{at}", Size, Size)),
+            .. Enumerable.Range(0, 12).Select(at => new RecountedHolder($"A.f{at}", Size, new(Size), [])),
         ];
         var recount = new MemoryRecount(new HeldMemory(1, holders), default);
 

@@ -174,7 +174,7 @@ public sealed class ReachTests : MeasuringTest
     {
         object[] many = [.. Enumerable.Range(0, 1000).Select(_ => new object())];
 
-        HeldMemory held = RootWalk.Run([many], new VisitedSet(), maxObjects: 100);
+        HeldMemory held = new RootWalk(new HeapWalker(new() { MaxObjects = 100 }), [many]).Run()!;
 
         Assert.Equal("The roots have more than 100 objects.", held.Failure);
     }

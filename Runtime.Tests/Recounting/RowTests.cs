@@ -117,7 +117,10 @@ public sealed class RowTests : MeasuringTest
         using var services = new System.ComponentModel.Design.ServiceContainer();
         services.AddService(typeof(Channel<byte[]>), queue);
         MemoryRecount alone = Root.Recount(services);
-        Assert.Equal((1, 0), (alone.HeldBytes / Size, alone.Holders[0].BufferBytes));
+        Assert.Equal(
+            ("Channel<Byte[]>", 1, 0),
+            (alone.Holders[0].Name, alone.HeldBytes / Size, alone.Holders[0].BufferBytes)
+        );
 
         services.AddService(typeof(Inbox), new Inbox(queue, "inbox"));
 
@@ -180,6 +183,61 @@ public sealed class RowTests : MeasuringTest
             recount.Holders.Take(2).Select(holder => (holder.Name, holder.Bytes / Size))
         );
         recount.ThrowIfUncounted(0);
+    }
+
+    [Theory]
+    [InlineData(100)]
+    [InlineData(200_000)]
+    public void ReferenceBack_NamesNoRow_HoweverManyObjectsThereAre(int messages)
+    {
+        List<Session> sessions = [.. Enumerable.Range(0, 100).Select(_ => new Session([], []))];
+        List<object> workers = [.. sessions];
+        workers.Add(new object[] { sessions[50], new Reader(sessions[50].Unsent, sessions[50]) });
+        sessions[50].Unsent.AddRange(Enumerable.Range(0, messages).Select(_ => new byte[200]));
+
+        Assert.Equal("Catalog.Prices", Root.Recount(new Catalog(workers)).Holders[0].Name);
+    }
+
+    [Fact]
+    public void Row_HasItsThreeLargestTypes_AndTheRecountItsTime()
+    {
+        Dictionary<int, Session> sessions = new(107);
+        for (int id = 0; id < 100; id++)
+            sessions[id] = new Session([], new byte[1000]);
+        DateTimeOffset before = DateTimeOffset.UtcNow;
+
+        MemoryRecount recount = Root.Recount(new Catalog(sessions));
+
+        Assert.Equal(
+            ["100 Byte[]: 102,400 bytes", "100 List<Byte[]>: 3,200 bytes", "100 Session: 3,200 bytes"],
+            recount.Holders[0].Types.Select(type => type.ToString()).Order()
+        );
+        Assert.Equal(
+            ("Byte[]", 100, 102_400),
+            (recount.Holders[0].Types[0].Name, recount.Holders[0].Types[0].Count, recount.Holders[0].Types[0].Bytes)
+        );
+        Assert.InRange(recount.ReadAt, before, DateTimeOffset.UtcNow);
+    }
+
+    [Theory]
+    [InlineData(typeof(int[,]), "Int32[,]")]
+    [InlineData(typeof(Dictionary<string, byte[][]>.KeyCollection[]), "Dictionary<String, Byte[][]>.KeyCollection[]")]
+    [InlineData(typeof(List<KeyValuePair<int, Session>>), "List<KeyValuePair<Int32, Session>>")]
+    [InlineData(typeof(Nested), "RowTests.Nested")]
+    public void Type_IsNamedAsInTheSource_WithoutNamespaces(Type type, string name) =>
+        Assert.Equal(name, HolderNames.OfType(type));
+
+    [Fact]
+    public void GeneratedTypes_AreNamedAfterTheirSource()
+    {
+        int captured = 0;
+        Func<int> closure = () => captured++;
+        Task suspended = Mailer.Send([], new TaskCompletionSource().Task);
+
+        Assert.Equal(
+            ("closure in RowTests", "await in Mailer.Send"),
+            (HolderNames.OfType(closure.Target!.GetType()), HolderNames.OfType(suspended.GetType()))
+        );
     }
 
     private static FastSpool NewSpool()

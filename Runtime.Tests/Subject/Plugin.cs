@@ -14,6 +14,8 @@ public sealed class Plugin
 
     public static void WatchCollection(MemoryTrace node) => node.Watch(s_instance._items);
 
+    public static void WatchAllStatics(MemoryTrace node) => node.Parent!.WatchAll(typeof(Plugin));
+
     public static void GaugeLibraryTypeByLambda(MemoryTrace node) => node.Gauge(s_shared, static self => self.Count);
 
     public static void GaugeLibraryTypeByMethod(MemoryTrace node) => node.Gauge(s_shared, CountOf);

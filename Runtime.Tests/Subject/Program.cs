@@ -16,6 +16,24 @@ if (args is ["graphs"])
     return;
 }
 
+if (args is ["hot-reload"])
+{
+    HotReloadRun.Print();
+    return;
+}
+
+if (args is ["turnover"])
+{
+    TurnoverRun.Print();
+    return;
+}
+
+if (args is ["watch-in-default"])
+{
+    DefaultWatchRun.Print();
+    return;
+}
+
 if (args is ["plugin"])
 {
     PluginRun.Print(Environment.GetEnvironmentVariable("MEMTRACE_PLUGIN_METHOD")!);

@@ -25,7 +25,8 @@ internal sealed class FullCollections(bool areAllowed, Func<long> clock)
     /// <summary>The time in milliseconds.</summary>
     public long Now => clock();
 
-    private static GCMemoryInfo Last
+    /// <summary>The last full collection that has ended. Its index is zero if there is none.</summary>
+    public static GCMemoryInfo Last
     {
         get
         {

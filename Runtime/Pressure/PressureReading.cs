@@ -5,11 +5,13 @@ internal sealed class PressureReading
 {
     private static readonly GarbageCollectorMemoryUsage s_heap = new();
 
-    private PressureReading(MemoryUsage source, IEnumerable<MemoryMeasure> measures)
+    private PressureReading(MemoryUsage source, IEnumerable<MemoryMeasure> measures, long unreadBytes = 0)
     {
         Source = source;
         Measures = [.. measures.OrderByDescending(measure => measure.Fullness)];
-        RoomBytes = Measures.Min(measure => measure.LimitBytes - measure.UsedBytes);
+        RoomBytes = Measures.Min(measure =>
+            measure.LimitBytes - measure.UsedBytes - (measure.Kind == MemoryMeasureKind.Trace ? unreadBytes : 0)
+        );
     }
 
     /// <summary>The usage of the source, with the limit of the options or else its own.</summary>
@@ -56,6 +58,9 @@ internal sealed class PressureReading
 
     public PressureReading With(MemoryMeasure? measure) =>
         measure is { } added ? new(Source, [.. Measures, added]) : this;
+
+    /// <summary>Takes <see cref="UnreadAdmissions"/> from the room of a trace. Every other measure sees those bytes by itself.</summary>
+    public PressureReading WithUnread(long bytes) => bytes == 0 ? this : new(Source, Measures, bytes);
 
     private static MemoryMeasureKind KindOf(IMemoryUsageSource source) =>
         source switch

@@ -9,7 +9,7 @@ public sealed partial class MemoryTrace
 
     /// <summary>The last reading of the roots of <see cref="WatchAll"/>. It is null before the first one, and on a child.</summary>
     /// <remarks>Once all those roots are collected or unregistered, it has no roots and no holders.</remarks>
-    public MemoryRecount? LastRecount => Parent is null ? EnsureTree().Samplers?.Watches.Roots?.Last : null;
+    public MemoryRecount? LastRecount => Parent is null ? EnsureTree().Samplers?.Watches.Roots.Last : null;
 
     /// <summary>Calls <see cref="Measure"/>, walks the roots on this thread, and compares their bytes with this node's.</summary>
     /// <param name="roots">Objects, such as services or a service provider. A <see cref="Type"/> means its static fields.</param>
@@ -20,9 +20,7 @@ public sealed partial class MemoryTrace
     public MemoryRecount Recount(params object[] roots)
     {
         ThrowIfInvalid(roots);
-        Measure();
-        HeldMemory held = RootWalk.Run(Array.ConvertAll(roots, StaticRoot.Resolve), new VisitedSet());
-        return new MemoryRecount(held, TraceCount.Read(this, EnsureTree().Samplers?.Watches.SumBytes(this) ?? 0));
+        return ExactRecount.Take(this, roots);
     }
 
     /// <summary>Walks the roots at each reading, and raises the total to what they hold. Several calls share one walk.</summary>

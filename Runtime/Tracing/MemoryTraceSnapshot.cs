@@ -11,7 +11,7 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
 
     private Dictionary<string, MemoryTraceSnapshot>? _childrenByName;
 
-    internal MemoryTraceSnapshot(string name, long ownBytes, MemoryParts parts, IReadOnlyList<MemoryTraceSnapshot> children, Sample measured = default)
+    internal MemoryTraceSnapshot(string name, long ownBytes, MemoryParts parts, IReadOnlyList<MemoryTraceSnapshot> children, (long Bytes, bool IsIncomplete) measured = default)
     {
         Name = name;
         OwnBytes = ownBytes;
@@ -61,7 +61,7 @@ public sealed class MemoryTraceSnapshot : IEquatable<MemoryTraceSnapshot>
         var children = Children
             .Select(child => child.Since(earlier.Child(child.Name) ?? Nothing(child.Name)))
             .Concat(earlier.Children.Where(child => Child(child.Name) is null).Select(child => Nothing(child.Name).Since(child)));
-        var measured = new Sample(MeasuredBytes - earlier.MeasuredBytes, IsIncomplete || earlier.IsIncomplete);
+        var measured = (MeasuredBytes - earlier.MeasuredBytes, IsIncomplete || earlier.IsIncomplete);
         return new MemoryTraceSnapshot(Name, OwnBytes - earlier.OwnBytes, Parts - earlier.Parts, [.. children], measured);
     }
 

@@ -54,7 +54,7 @@ internal sealed class TreeReading
     {
         private long _addedBytes;
         private MemoryParts _parts;
-        private Sample _measured;
+        private (long Bytes, bool IsIncomplete) _measured;
 
         private string Name => trace.Name;
 
@@ -62,7 +62,7 @@ internal sealed class TreeReading
         {
             trace.Own.Gate.Enter();
             _addedBytes = trace.Own.Bytes;
-            if (trace.Own.Claims?.Measured is { } measured) _measured = new Sample(measured.Bytes, measured.IsIncomplete);
+            if (trace.Own.Claims?.Measured is { } measured) _measured = (measured.Bytes, measured.IsIncomplete);
             trace.Own.Gate.Exit();
             foreach (var one in charges) _parts += one.Read();
             foreach (var child in children) child.Read();

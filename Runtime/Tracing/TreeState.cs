@@ -30,6 +30,9 @@ internal sealed class TreeState
     /// <summary>The clock of the samplers, or null for the system's.</summary>
     public ReadingClock? ReadingClock { get; set; }
 
+    /// <summary>The options of its walks. Only tests replace them.</summary>
+    public WalkOptions WalkOptions { get; set; } = WalkOptions.Exact;
+
     /// <summary>After this time, no limit remembers a refused or canceled request.</summary>
     public long FailuresExpireAt { get; set; } = long.MinValue;
 

@@ -85,7 +85,7 @@ internal sealed class ObjectWalk(
     }
 
     /// <summary>Takes a reference that a <see cref="ReferenceReader"/> has found.</summary>
-    public void Visit(object? value)
+    public void Visit(object? value, int field)
     {
         if (value is null || value == _state.Key || !_visited.Add(value))
             return;
@@ -179,7 +179,7 @@ internal sealed class ObjectWalk(
         bool isSharedSinceSet = _state.Entry.IsCharged && FindShared(value, shape) is { IsApplicationState: false };
         if (shape.IsLeaf || isSharedSinceSet)
         {
-            Visit(value);
+            Visit(value, field: 0);
             return;
         }
 

@@ -50,7 +50,7 @@ internal sealed class Singletons(IServiceProvider root, MemoryCacheRegistration 
 
         public HashSet<object> Run(object root)
         {
-            Visit(root);
+            Visit(root, field: 0);
             while (_work.TryPop(out object? part))
             {
                 for (int index = 0; index < ((part as Array)?.Length ?? 1); index++)
@@ -60,7 +60,7 @@ internal sealed class Singletons(IServiceProvider root, MemoryCacheRegistration 
             return _found;
         }
 
-        public void Visit(object? value)
+        public void Visit(object? value, int field)
         {
             if (value is not null && _found.Add(value) && IsOfContainer(value.GetType()))
                 _work.Push(value);

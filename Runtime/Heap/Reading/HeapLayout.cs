@@ -29,6 +29,8 @@ internal static class HeapLayout
         type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
             .Concat(type.BaseType is { } parent ? FieldsOf(parent) : []);
 
+    public static Type DefinitionOf(Type type) => type.IsGenericType ? type.GetGenericTypeDefinition() : type;
+
 #if NET8_0
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "No field is watched without dynamic code.")]
     private static int OfStruct(Type type) =>

@@ -23,17 +23,16 @@ internal class TypeLayout
 
         if (mayCompile)
         {
-            IsLeaf = element is null
-                ? !fields.Any(field => HeapLayout.HasReferences(field.FieldType))
-                : !HeapLayout.HasReferences(element);
-            Reader = IsLeaf ? null : CompileReader(type);
+            if (Compile(type) is { } references)
+                (ReferenceFields, Reader) = references;
+            IsLeaf = Reader is null;
         }
         else
         {
             // Native AOT keeps no reliable list of fields.
             IsLeaf = type == typeof(string) || IsKnownScalar(element ?? type);
             if (type.IsAssignableTo(typeof(object[])))
-                Reader = static (array, index, visitor) => visitor.Visit(((object?[])array)[index]);
+                Reader = static (array, index, visitor) => visitor.Visit(((object?[])array)[index], field: 0);
         }
     }
 
@@ -45,6 +44,9 @@ internal class TypeLayout
     /// <summary>Null for a leaf, and if the references cannot be read.</summary>
     public ReferenceReader? Reader { get; }
 
+    /// <inheritdoc cref="TypeReferences.Fields"/>
+    public FieldInfo[] ReferenceFields { get; } = [];
+
     /// <summary>The bytes of the object itself.</summary>
     public long BytesOf(object value) =>
         value is string text ? HeapLayout.OfString(text)
@@ -53,8 +55,8 @@ internal class TypeLayout
 
     // The Native AOT compiler recognizes the guard only if it stands alone.
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
-    private static ReferenceReader? CompileReader(Type type) =>
-        RuntimeFeature.IsDynamicCodeSupported ? ReferenceReaders.Of(type) : null;
+    private static TypeReferences? Compile(Type type) =>
+        RuntimeFeature.IsDynamicCodeSupported ? TypeReferences.Of(type) : null;
 
     private static bool IsKnownScalar(Type type) =>
         (type.IsValueType && Type.GetTypeCode(type) != TypeCode.Object)

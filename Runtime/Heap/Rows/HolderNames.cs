@@ -9,25 +9,61 @@ internal static class HolderNames
     public const string EntryCaches = nameof(EntryCache);
     public const string Copies = nameof(CachedEntries);
 
+    private const string AwaitPrefix = "await in ";
+
     /// <summary>A field that the class inherits from a library is named after the class, which the user knows.</summary>
     public static string OfField(FieldInfo field, Type owner) =>
         $"{OfClass(Assemblies.IsOwn(field.DeclaringType!) ? field.DeclaringType! : owner)}.{OfMember(field.Name)}";
 
     /// <summary>An async lambda or local function has the name of the method around it.</summary>
     public static string OfAwait(Type stateMachine) =>
-        $"await in {OfClass(stateMachine)}.{OfMember(stateMachine.Name)}";
+        $"{AwaitPrefix}{OfClass(stateMachine)}.{OfMember(stateMachine.Name)}";
+
+    /// <summary>A service has the name of its nearest public class, if it has one: users know <c>Channel</c>, and no subclass of it.</summary>
+    public static string OfService(Type type) =>
+        OfType(
+            ObjectRoles
+                .Lineage(type)
+                .FirstOrDefault(one => HeapLayout.DefinitionOf(one).IsVisible && one != typeof(object))
+                ?? type
+        );
+
+    /// <summary>Such as <c>Byte[]</c>, <c>List&lt;Order&gt;</c> or <c>Dictionary&lt;Int32, Order&gt;.Entry[]</c>.</summary>
+    public static string OfType(Type type)
+    {
+        if (type.IsArray)
+            return $"{OfType(type.GetElementType()!)}[{new string(',', type.GetArrayRank() - 1)}]";
+        if (ObjectRoles.StateMachineOf(type) is { } machine)
+            return OfAwait(machine);
+
+        return IsGenerated(type) ? $"closure in {OfClass(type)}" : WithArguments(type, type.GenericTypeArguments);
+    }
+
+    /// <summary>Whether a row is a field or a suspended method of the class with this name.</summary>
+    public static bool IsOfClass(string row, string name) =>
+        row.StartsWith($"{name}.", StringComparison.Ordinal)
+        || row.StartsWith($"{AwaitPrefix}{name}.", StringComparison.Ordinal);
 
     /// <summary>Whether it is a closure or a state machine. A file-local class has a generated name too, but is not nested.</summary>
     public static bool IsGenerated(Type type) => type.IsNested && type.Name.StartsWith('<');
 
-    // Cache`2 is Cache, and <File>F1A2__Cache is the file-local class Cache.
-    private static string OfClass(Type type)
+    /// <summary>Cache`2 is Cache, and &lt;File&gt;F1A2__Cache is the file-local class Cache. A closure has the name of the class around it.</summary>
+    public static string OfClass(Type type)
     {
         if (IsGenerated(type))
             return OfClass(type.DeclaringType!);
 
         string name = type.Name.Split('`')[0];
         return name.StartsWith('<') ? name[(name.LastIndexOf('>') + 1)..].Split("__", 2)[^1] : name;
+    }
+
+    // A nested class has the type arguments of the classes around it before its own.
+    private static string WithArguments(Type type, Type[] arguments)
+    {
+        int outerCount = type.DeclaringType?.GetGenericArguments().Length ?? 0;
+        string outer = type.IsNested ? $"{WithArguments(type.DeclaringType!, arguments[..outerCount])}." : "";
+        string own = string.Join(", ", arguments[outerCount..].Select(OfType));
+        return own == "" ? outer + OfClass(type) : $"{outer}{OfClass(type)}<{own}>";
     }
 
     // <Items>k__BackingField, <items>P, <Send>d__1, <<Send>b__0>d, and <IStore<T>.Send>d__1 with dots or dashes.

@@ -6,6 +6,8 @@ namespace MemTrace;
 /// <param name="kind">Who keeps its objects.</param>
 internal sealed class Region(string? name, Region? parent, RegionKind kind)
 {
+    private Dictionary<RowType, TypeTally>? _tallies;
+
     public string? Name => name;
 
     public Region? Parent => parent;
@@ -13,14 +15,50 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     public RegionKind Kind => kind;
 
     /// <summary>The class that has the field. Only the end of the walk tells whether it is long-lived.</summary>
-    public ClassCensus.Entry? Owner { get; init; }
+    public RowType? Owner { get; init; }
 
     public bool IsCollection { get; init; }
 
     /// <summary>The turn of a field.</summary>
     public Turn Turn { get; init; } = Turn.Fields;
 
-    public long Bytes { get; set; }
+    public IEnumerable<TypeTally> Tallies => _tallies?.Values ?? Enumerable.Empty<TypeTally>();
 
-    public long BufferBytes { get; set; }
+    public BufferSums Buffers { get; set; }
+
+    /// <summary>Charges an object's own bytes.</summary>
+    public void Charge(RowType type, long bytes)
+    {
+        // A region is walked in long runs, so a type rarely needs a lookup.
+        if (type.LastTally is not { } tally || tally.Region != this)
+            type.LastTally = tally = TallyOf(type);
+        tally.Count++;
+        tally.Bytes += bytes;
+    }
+
+    public void Clear()
+    {
+        Buffers = default;
+        foreach (TypeTally tally in Tallies)
+            (tally.Count, tally.Bytes) = (0, 0);
+    }
+
+    private TypeTally TallyOf(RowType type)
+    {
+        if (!(_tallies ??= []).TryGetValue(type, out TypeTally? tally))
+            _tallies.Add(type, tally = new TypeTally(this, type.Facts));
+        return tally;
+    }
+}
+
+/// <summary>The objects of one type in one region.</summary>
+internal sealed class TypeTally(Region region, TypeFacts type)
+{
+    public Region Region => region;
+
+    public TypeFacts Type => type;
+
+    public long Count { get; set; }
+
+    public long Bytes { get; set; }
 }

@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>Who keeps the objects of a <see cref="Region"/>.</summary>
+/// <summary>Who keeps the objects of a <see cref="Region"/>. Only the first two kinds have buffers.</summary>
 internal enum RegionKind
 {
     Program,
@@ -8,9 +8,14 @@ internal enum RegionKind
     /// <summary>An entry cache or its copies.</summary>
     EntryCache,
 
-    /// <summary>The framework's services. Their arrays are no buffers.</summary>
+    /// <summary>A container's own tables.</summary>
+    Container,
+
+    /// <summary>The framework's services.</summary>
     Services,
 
-    /// <summary>A pool. Its arrays are no buffers.</summary>
     Pool,
+
+    /// <summary>A test double.</summary>
+    Double,
 }

@@ -14,9 +14,15 @@ internal enum Turn
     Caches,
 
     Fields,
+
+    /// <summary>A container lists its services, so that none of them gets another.</summary>
+    Containers,
+
     Services,
     Awaits,
 
     /// <summary>Pools, waiters, and the collections that only the framework's services keep.</summary>
     Rest,
+
+    Doubles,
 }

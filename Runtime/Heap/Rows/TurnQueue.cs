@@ -1,32 +1,36 @@
 namespace MemTrace;
 
-/// <summary>The places from which a recount has yet to walk, by turn. Not thread-safe.</summary>
+/// <summary>The objects from which a recount has yet to walk, by turn. Not thread-safe.</summary>
 internal sealed class TurnQueue
 {
-    private readonly List<Start>[] _turns = [.. Enumerable.Range(0, (int)Turn.Rest + 1).Select(_ => new List<Start>())];
-    private List<Start> _taken = [];
+    private readonly RegionStarts?[] _turns = new RegionStarts?[(int)Turn.Doubles + 1];
 
     /// <summary>The turn that was taken last.</summary>
     public Turn Current { get; private set; }
 
-    public void Add(Turn turn, Start start) => _turns[(int)turn].Add(start);
+    /// <summary>The latest turn that has been taken.</summary>
+    public Turn Latest { get; private set; }
 
-    public void Clear() => Array.ForEach(_turns, static starts => starts.Clear());
+    /// <summary>False while the pass adds the holders that it knows from earlier ones.</summary>
+    public bool HasBegun { get; set; }
 
-    /// <summary>Removes all places of the earliest turn that has any. The list is valid until the next call.</summary>
-    public List<Start>? Take()
+    /// <inheritdoc cref="RegionStarts.Add"/>
+    public void Add(object value, Placement place, bool isMarked) =>
+        (_turns[(int)place.Turn] ??= new()).Add(value, place.Region, isMarked);
+
+    /// <summary>Removes all objects of the earliest turn that has any.</summary>
+    public RegionStarts? Take()
     {
-        int turn = Array.FindIndex(_turns, static starts => starts.Count > 0);
+        int turn = Array.FindIndex(_turns, static starts => starts is not null);
         if (turn < 0)
             return null;
 
-        _taken.Clear();
-        (Current, _taken, _turns[turn]) = ((Turn)turn, _turns[turn], _taken);
-        return _taken;
+        (RegionStarts? taken, _turns[turn]) = (_turns[turn], null);
+        Current = (Turn)turn;
+        Latest = Current > Latest ? Current : Latest;
+        return taken;
     }
-
-    /// <param name="Value">The first object.</param>
-    /// <param name="Region">What is charged for it.</param>
-    /// <param name="Layout">Null while the object is not marked, so that an earlier turn can still get it.</param>
-    public readonly record struct Start(object Value, Region Region, RootLayout? Layout = null);
 }
+
+/// <summary>When an object is walked, and what is charged for it.</summary>
+internal readonly record struct Placement(Turn Turn, Region Region);

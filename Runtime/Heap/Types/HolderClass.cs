@@ -1,11 +1,10 @@
 using System.Collections;
-using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 
 namespace MemTrace;
 
 /// <summary>A class of the program. Its fields name rows if it has few objects, which are then taken for long-lived. Immutable.</summary>
-/// <param name="Fields">One for each reference that the reader of the class passes on.</param>
+/// <param name="Fields">One for each field that has references.</param>
 /// <param name="HasCollection">Whether one of them is a collection.</param>
 /// <param name="IsInner">Whether it is a part of what holds it. It then names a row only if no field above it can.</param>
 /// <param name="IsCache">Whether it has its bytes before other holders.</param>
@@ -22,14 +21,14 @@ internal sealed record HolderClass(
     public int MaxObjects => HasCollection ? MaxWithCollection : 1;
 
     /// <summary>Null unless it is a class that the user has written.</summary>
-    [RequiresDynamicCode("Describes a compiled reader.")]
-    public static HolderClass? Of(Type type)
+    /// <param name="type">The class.</param>
+    /// <param name="fields">Its fields that have references.</param>
+    public static HolderClass? Of(Type type, FieldInfo[] fields)
     {
         if (type.IsArray || type.IsValueType || HolderNames.IsGenerated(type) || !Assemblies.IsOwn(type))
             return null;
 
-        FieldInfo[] fields = [.. ReferenceReaders.FieldsInOrder(type)];
-        Type[] contents = [.. fields.Distinct().Select(field => field.FieldType).Where(one => !IsAccessory(one))];
+        Type[] contents = [.. fields.Select(field => field.FieldType).Where(one => !IsAccessory(one))];
         bool wrapsOneCollection = contents is [var only] && (only.IsArray || IsCollection(only));
         return new(
             Array.ConvertAll(fields, field => (HolderNames.OfField(field, type), IsCollection(field.FieldType))),

@@ -1,15 +1,12 @@
 namespace MemTrace;
 
-/// <summary>What the objects of a class mean to a <see cref="RootWalk"/>.</summary>
+/// <summary>What the objects of a class mean to the walk of a recount.</summary>
 internal enum ObjectRole
 {
     Plain,
 
-    /// <summary>It is neither counted nor entered.</summary>
+    /// <summary>It is neither counted nor entered, by any walk.</summary>
     Stop,
-
-    /// <summary>The state of one timer. It is linked to the other timers of the process.</summary>
-    Timer,
 
     Delegate,
 
@@ -22,7 +19,10 @@ internal enum ObjectRole
     /// <summary>An array pool or a memory pool.</summary>
     Pool,
 
-    /// <summary>A service of the framework, or a service provider.</summary>
+    /// <summary>A service provider, or a part of one.</summary>
+    Container,
+
+    /// <summary>A service of the framework.</summary>
     Service,
 
     /// <summary>A library's collection that may have the program's data. A container may have it as a service.</summary>

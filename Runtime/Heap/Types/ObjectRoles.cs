@@ -1,79 +1,103 @@
 using System.Buffers;
+using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 
 namespace MemTrace;
 
-/// <summary>Decides where the walk of a recount stops, and what it leaves for later.</summary>
+/// <summary>The one table of where walks stop, and of what a recount leaves for later.</summary>
 internal static class ObjectRoles
 {
-    // The first row that fits decides. A generic definition fits all its instances.
-    private static readonly (Type Base, ObjectRole Role)[] s_roles =
+    // A generic definition fits all its instances. The first role that fits, other than Plain, is the type's.
+    private static readonly Row[] s_rows =
     [
-        (typeof(MemberInfo), ObjectRole.Stop),
-        (typeof(ParameterInfo), ObjectRole.Stop),
-        (typeof(Module), ObjectRole.Stop),
-        (typeof(Assembly), ObjectRole.Stop),
-        (typeof(AssemblyLoadContext), ObjectRole.Stop),
-        (typeof(Thread), ObjectRole.Stop),
-        (typeof(ExecutionContext), ObjectRole.Stop),
-        (typeof(SynchronizationContext), ObjectRole.Stop),
+        // These belong to the process, and most lead to all of it.
+        new(typeof(MemberInfo), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(ParameterInfo), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(Module), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(Assembly), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(AssemblyLoadContext), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(Thread), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(ExecutionContext), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(SynchronizationContext), ObjectRole.Stop, EndsWatch: true),
         // A trace, and the ways from a cache, a reservation or a pool into the rest of it.
-        (typeof(MemoryTrace), ObjectRole.Stop),
-        (typeof(TreeState), ObjectRole.Stop),
-        (typeof(Quota), ObjectRole.Stop),
-        (typeof(NodeClaims), ObjectRole.Stop),
-        (typeof(Claim), ObjectRole.Stop),
-        (typeof(PartCharges), ObjectRole.Stop),
-        (typeof(RentalTable), ObjectRole.Stop),
-        (typeof(CopyLedger), ObjectRole.EntryCache),
-        (typeof(PayloadLedger), ObjectRole.PayloadTable),
-        (typeof(CachedEntries), ObjectRole.Copy),
-        (typeof(Delegate), ObjectRole.Delegate),
-        (typeof(CancellationTokenSource), ObjectRole.Waiters),
-        (typeof(ArrayPool<>), ObjectRole.Pool),
-        (typeof(MemoryPool<>), ObjectRole.Pool),
+        new(typeof(MemoryTrace), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(TreeState), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(Quota), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(NodeClaims), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(Claim), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(PartCharges), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(RentalTable), ObjectRole.Stop, EndsWatch: true),
+        // These lead far beyond one field. The analyzer's WalkStops knows those that can hide payload from a watch.
+        new(typeof(Task), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(Delegate), ObjectRole.Delegate, EndsWatch: true),
+        new(typeof(CancellationTokenSource), ObjectRole.Waiters, EndsWatch: true),
+        new(typeof(IServiceProvider), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(ITimer), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(TaskScheduler), ObjectRole.Plain, EndsWatch: true),
+        // Many fields share these.
+        new(typeof(CultureInfo), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(JsonSerializerOptions), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(JsonTypeInfo), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(HttpMessageHandler), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(ArrayPool<byte>), ObjectRole.Pool, EndsWatch: true),
+        new(typeof(ArrayPool<char>), ObjectRole.Pool, EndsWatch: true),
+        new(typeof(MemoryPool<byte>), ObjectRole.Pool, EndsWatch: true),
+        // A watch reads these like any other object.
+        new(typeof(ArrayPool<>), ObjectRole.Pool, EndsWatch: false),
+        new(typeof(MemoryPool<>), ObjectRole.Pool, EndsWatch: false),
+        new(typeof(CopyLedger), ObjectRole.EntryCache, EndsWatch: false),
+        new(typeof(PayloadLedger), ObjectRole.PayloadTable, EndsWatch: false),
+        new(typeof(CachedEntries), ObjectRole.Copy, EndsWatch: false),
     ];
+
+    /// <summary>Whether the walk of a watched field stops at the type's objects.</summary>
+    public static bool EndsWatch(Type type) => Array.Exists(s_rows, row => row.EndsWatch && row.Fits(type));
 
     public static ObjectRole Of(Type type)
     {
-        Type[] lineage = [.. Lineage(type)];
-        foreach ((Type parent, ObjectRole role) in s_roles)
-        {
-            if (lineage.Contains(parent))
-                return role;
-        }
-
+        if (Array.Find(s_rows, row => row.Role != ObjectRole.Plain && row.Fits(type)) is { } found)
+            return found.Role;
         if (StateMachineOf(type) is { } machine)
             return Assemblies.IsOwn(machine) ? ObjectRole.Await : ObjectRole.Waiters;
-        return type.IsArray || Assemblies.IsOwn(type) ? ObjectRole.Plain : OfLibraryClass(type, lineage);
+        return type.IsArray || Assemblies.IsOwn(type) ? ObjectRole.Plain : OfLibraryClass(type);
     }
 
     /// <summary>The state machine that the type is, or that it boxes. In an optimized build, that is a struct inside its task.</summary>
     public static Type? StateMachineOf(Type type) =>
         type.GenericTypeArguments.Prepend(type).FirstOrDefault(typeof(IAsyncStateMachine).IsAssignableFrom);
 
-    /// <summary>The type and its base classes, as generic definitions.</summary>
+    /// <summary>The type and its base classes.</summary>
     public static IEnumerable<Type> Lineage(Type type)
     {
         for (Type? one = type; one is not null; one = one.BaseType)
-            yield return one.IsGenericType ? one.GetGenericTypeDefinition() : one;
+            yield return one;
     }
 
-    private static ObjectRole OfLibraryClass(Type type, Type[] lineage) =>
-        type switch
-        {
-            { Namespace: "System.Threading", Name: "TimerQueue" } => ObjectRole.Stop,
-            { Namespace: "System.Threading", Name: "TimerQueueTimer" } => ObjectRole.Timer,
-            _ when IsService(type) || type.IsAssignableTo(typeof(IServiceProvider)) => ObjectRole.Service,
-            _ when lineage.Any(one => Assemblies.OriginOf(one) == Assemblies.Origin.MemoryCache) => ObjectRole.Storage,
-            _ when type.IsGenericType && !type.GenericTypeArguments.Any(MayBeService) => ObjectRole.Storage,
-            _ => ObjectRole.Plain,
-        };
+    private static ObjectRole OfLibraryClass(Type type)
+    {
+        if (Assemblies.OriginOf(type) == Origin.Container || type.IsAssignableTo(typeof(IServiceProvider)))
+            return ObjectRole.Container;
+        if (Assemblies.OriginOf(type) == Origin.Services)
+            return ObjectRole.Service;
 
-    private static bool IsService(Type type) => Assemblies.OriginOf(type) == Assemblies.Origin.Services;
+        bool isMemoryCache = Lineage(type).Any(one => Assemblies.OriginOf(one) == Origin.MemoryCache);
+        bool hasDataOnly = type.IsGenericType && !type.GenericTypeArguments.Any(MayBeService);
+        return isMemoryCache || hasDataOnly ? ObjectRole.Storage : ObjectRole.Plain;
+    }
 
     // The container's own tables have such elements.
-    private static bool MayBeService(Type type) => type == typeof(object) || IsService(type);
+    private static bool MayBeService(Type type) =>
+        type == typeof(object) || Assemblies.OriginOf(type) is Origin.Services or Origin.Container;
+
+    private sealed record Row(Type Base, ObjectRole Role, bool EndsWatch)
+    {
+        public bool Fits(Type type) =>
+            Base.IsGenericTypeDefinition
+                ? Lineage(type).Any(one => HeapLayout.DefinitionOf(one) == Base)
+                : type.IsAssignableTo(Base);
+    }
 }

@@ -1,18 +1,10 @@
-using System.Runtime.CompilerServices;
-
 namespace MemTrace;
 
-/// <summary>A set of old objects, as one bit for each address. It keeps none of them alive. Not thread-safe.</summary>
+/// <summary>A set of objects, as one bit for each address. It keeps none of them alive. Not thread-safe.</summary>
 /// <remarks>
-/// <para>
-/// This is safe because an address is only a number here. Nothing is read or written through it, and it never becomes a
-/// reference again. A wrong address can give a wrong sum, and nothing worse.
-/// </para>
-/// <para>
-/// The sum is right because CoreCLR's collector moves an object of generation 2 only in a blocking full collection, which
-/// <see cref="MayHaveMoved"/> reports. One error remains. If a writer drops a marked object and a background collection frees
-/// it, a new object at the same address is taken for marked. A reading beside a writer is not exact in any case.
-/// </para>
+/// An object moves only in a collection, and in CoreCLR an object of generation 2 only in a blocking full one.
+/// <see cref="MayHaveMoved"/> reports those. One error remains. If a writer drops a marked object and a background collection
+/// frees it, a new object at the same address is taken for marked. A reading beside a writer is not exact in any case.
 /// </remarks>
 internal sealed class AddressMarks
 {
@@ -30,11 +22,15 @@ internal sealed class AddressMarks
     // The state of the collector that the marks are known to be valid for.
     private int _fullCollections;
     private long _blockingCollection;
+    private int _allCollections;
 
     public AddressMarks() => Clear();
 
-    /// <summary>Whether the process runs CoreCLR's own collector. Mono's and a standalone one may move objects at other times.</summary>
-    public static bool AreSupported { get; } = IsBuiltInCollector(GC.MaxGeneration, GC.GetConfigurationVariables());
+    /// <summary>Whether the process runs CoreCLR's own collector. Mono's and a standalone one may move objects in any collection.</summary>
+    public static bool KnowsAges { get; } = IsBuiltInCollector(GC.MaxGeneration, GC.GetConfigurationVariables());
+
+    /// <summary>Whether the set may have objects of any age. It is then valid only until the next collection.</summary>
+    public bool HasYoung { get; private set; }
 
     // An object has at least three words, so no two start within the same two words.
     private static nuint BytesPerBit => 2 * (nuint)nint.Size;
@@ -42,22 +38,24 @@ internal sealed class AddressMarks
     // Asking allocates.
     private static long LastBlockingCollection => GC.GetGCMemoryInfo(GCKind.FullBlocking).Index;
 
+    // Mono does not count a full collection for the younger generation.
+    private static int AllCollections => GC.CollectionCount(0) + GC.CollectionCount(GC.MaxGeneration);
+
     public static bool IsBuiltInCollector(int maxGeneration, IReadOnlyDictionary<string, object> settings) =>
         maxGeneration == OldGeneration
         && settings.ContainsKey("ConcurrentGC")
         && settings.GetValueOrDefault("GCName") is null or ""
         && settings.GetValueOrDefault("GCPath") is null or "";
 
-    /// <summary>Whether an object may be added. Large, pinned-heap and frozen objects are old from the start.</summary>
-    public static bool IsOld(object value) => GC.GetGeneration(value) >= OldGeneration;
+    /// <summary>Large, pinned-heap and frozen objects are old from the start.</summary>
+    public static bool IsOld(object value) => KnowsAges && GC.GetGeneration(value) >= OldGeneration;
 
-    /// <summary>Marks an object that <see cref="IsOld"/> has accepted. Returns false if it is marked already.</summary>
-    /// <remarks>It is not inlined, so that the address cannot be taken before that test, while the object could still move.</remarks>
-    [MethodImpl(MethodImplOptions.NoInlining)]
+    public void AllowYoung() => (HasYoung, _allCollections) = (true, AllCollections);
+
+    /// <summary>Marks an object, which must be old unless <see cref="HasYoung"/>. Returns false if it is marked already.</summary>
     public bool Add(object value)
     {
-        nuint address = Unsafe.As<object, nuint>(ref value);
-        (nuint page, nuint bit) = Math.DivRem(address / BytesPerBit, BitsPerPage);
+        (nuint page, nuint bit) = Math.DivRem(ObjectAddress.Of(value) / BytesPerBit, BitsPerPage);
         ref ulong word = ref PageAt(page)[bit / BitsPerWord];
         ulong mask = 1UL << (int)(bit % BitsPerWord);
         bool isNew = (word & mask) == 0;
@@ -65,9 +63,12 @@ internal sealed class AddressMarks
         return isNew;
     }
 
-    /// <summary>Whether a blocking full collection has run since <see cref="Clear"/>. No answer of the set is then reliable.</summary>
+    /// <summary>Whether a collection has run that may move marked objects. No answer of the set is then reliable.</summary>
     public bool MayHaveMoved()
     {
+        if (HasYoung && AllCollections != _allCollections)
+            return true;
+
         int fullCollections = GC.CollectionCount(OldGeneration);
         if (fullCollections == _fullCollections)
             return false;
@@ -88,7 +89,7 @@ internal sealed class AddressMarks
         }
 
         _pages.Clear();
-        _lastPage = default;
+        (_lastPage, HasYoung) = (default, false);
 
         // In this order, a collection between the two makes MayHaveMoved look again.
         _fullCollections = GC.CollectionCount(OldGeneration);

@@ -1,25 +1,27 @@
 namespace MemTrace;
 
-/// <summary>The objects that the walks of one reading have reached. Not thread-safe.</summary>
+/// <summary>The objects that a walk has reached. It keeps none of them alive. Not thread-safe.</summary>
 /// <remarks>
-/// A small set goes by identity. That takes 16 bytes for each object and gives it a hash code, after which a lock on it
-/// allocates. So a large set has old objects in <see cref="AddressMarks"/>, and only young ones by identity. Any collection
-/// can make a young object old. It is then marked by address too, before the marks are trusted again.
+/// <para>
+/// A mark by identity survives every collection. But it takes memory, and gives the object a hash code, after which a lock on
+/// it allocates. A mark by address takes one bit. So a set passes through three stages as it grows:
+/// </para>
+/// <list type="number">
+/// <item>All objects by identity. It is never stale.</item>
+/// <item>Old objects by address, and young ones by identity. A blocking full collection makes it stale.</item>
+/// <item>All objects by address. Any collection makes it stale, and promotes objects for the next attempt.</item>
+/// </list>
 /// </remarks>
 internal sealed class VisitedSet
 {
-    public const int MaxByIdentity = 1 << 15;
-
     // Bounds the search for promoted objects, so that a walk takes linear time however often the collector runs.
     private const int ChecksPerAddition = 8;
 
-    // Each blocking full collection ends an attempt. The one after these goes by identity, which nothing ends.
-    private const int AttemptsByAddress = 2;
-
-    private readonly IdentitySet _byIdentity = new();
+    private readonly IdentityMarks _byIdentity = new();
     private AddressMarks? _idleMarks;
+    private (int FirstStage, int SecondStage) _maxByIdentity;
 
-    // Null while the set goes by identity alone.
+    // Null in the first stage.
     private AddressMarks? _byAddress;
 
     // Invariant: an object before this position is marked by address, or was young after so many collections.
@@ -27,38 +29,38 @@ internal sealed class VisitedSet
     private int _collections;
     private long _allowedChecks;
 
-    /// <summary>False keeps the set valid beside any collection. Set it while the set is empty.</summary>
-    public bool MayUseAddresses { get; set; }
-
-    /// <summary>Empties the set for a reading that has become stale so many times.</summary>
-    public void BeginAttempt(int attempt)
+    /// <summary>Empties the set, and says with how many marks by identity its first two stages end.</summary>
+    public void Reset(int firstStage, int secondStage)
     {
         Clear();
-        MayUseAddresses = attempt < AttemptsByAddress && AddressMarks.AreSupported;
+        _maxByIdentity = (firstStage, secondStage);
     }
 
     /// <returns>False if the set already has the object.</returns>
     public bool Add(object value)
     {
-        if (_byAddress is null)
-        {
-            if (_byIdentity.Count < MaxByIdentity || !MayUseAddresses)
-                return _byIdentity.Add(value);
-
-            _byAddress = _idleMarks ??= new AddressMarks();
-            _byAddress.Clear();
-            (_nextToCheck, _allowedChecks) = (0, MaxByIdentity);
-        }
-
-        _allowedChecks += ChecksPerAddition;
-        if (!AddressMarks.IsOld(value))
+        if (_byAddress is null && _byIdentity.Count < _maxByIdentity.FirstStage)
             return _byIdentity.Add(value);
 
-        bool wasAddedYoung = !TryMarkPromoted(_byAddress) && _byIdentity.Contains(value);
-        return !wasAddedYoung && _byAddress.Add(value);
+        AddressMarks byAddress = _byAddress ?? BeginSecondStage();
+        if (byAddress.HasYoung)
+            return byAddress.Add(value);
+
+        _allowedChecks += ChecksPerAddition;
+        if (AddressMarks.IsOld(value))
+        {
+            bool wasAddedYoung = !TryMarkPromoted(byAddress) && _byIdentity.Contains(value);
+            return !wasAddedYoung && byAddress.Add(value);
+        }
+
+        if (_byIdentity.Count < _maxByIdentity.SecondStage)
+            return _byIdentity.Add(value);
+
+        BeginThirdStage(byAddress);
+        return byAddress.Add(value);
     }
 
-    /// <summary>Whether objects may have moved since they were marked. The reading must then start again.</summary>
+    /// <summary>Whether objects may have moved since they were marked. The walk must then start again.</summary>
     public bool IsStale() => _byAddress is not null && _byAddress.MayHaveMoved();
 
     public void Clear()
@@ -67,8 +69,27 @@ internal sealed class VisitedSet
         _byAddress = null;
     }
 
-    // Returns whether every object of the set that was old before this call is now marked by address.
-    private bool TryMarkPromoted(AddressMarks marks)
+    private AddressMarks BeginSecondStage()
+    {
+        _byAddress = _idleMarks ??= new AddressMarks();
+        _byAddress.Clear();
+        (_nextToCheck, _allowedChecks) = (0, _byIdentity.Count);
+        return _byAddress;
+    }
+
+    private void BeginThirdStage(AddressMarks byAddress)
+    {
+        byAddress.AllowYoung();
+        for (int at = 0; at < _byIdentity.Count; at++)
+        {
+            if (_byIdentity[at] is { } value)
+                byAddress.Add(value);
+        }
+    }
+
+    // Any collection can make a young object old. Returns whether every object of the set that was old before this call is
+    // now marked by address.
+    private bool TryMarkPromoted(AddressMarks byAddress)
     {
         int collections = GC.CollectionCount(0);
         if (collections != _collections)
@@ -76,9 +97,8 @@ internal sealed class VisitedSet
 
         for (; _nextToCheck < _byIdentity.Count && _allowedChecks > 0; _nextToCheck++, _allowedChecks--)
         {
-            object value = _byIdentity[_nextToCheck];
-            if (AddressMarks.IsOld(value))
-                marks.Add(value);
+            if (_byIdentity[_nextToCheck] is { } value && AddressMarks.IsOld(value))
+                byAddress.Add(value);
         }
 
         return _nextToCheck == _byIdentity.Count;

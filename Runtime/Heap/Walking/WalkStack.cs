@@ -1,66 +1,77 @@
 namespace MemTrace;
 
-/// <summary>The objects whose references a walk has yet to read. Not thread-safe.</summary>
+/// <summary>The objects whose references a walk has yet to read, at one word for each. Not thread-safe.</summary>
 /// <remarks>
-/// The search is depth-first, and an array stays on the stack with its position, so the stack is short. Other threads may change
-/// the objects meanwhile: each reference is read once, and the length of an array is fixed.
+/// The search is depth-first, and a long array is read in parts, so the stack is short. Other threads may change the objects
+/// meanwhile: each reference is read once, and the length of an array is fixed.
 /// </remarks>
 internal sealed class WalkStack
 {
     private const int ElementsAtOnce = 64;
 
-    private readonly List<Pending> _pending = [];
+    private readonly ChunkedList<object> _pending = [];
+
+    // Those of the pending arrays that are read in part, in the same order.
+    private readonly ChunkedList<(object Array, long NextIndex)> _begun = [];
+
+    // The type of the object that is being read, and the position of its last reference to the same type.
+    private TypeLayout? _parent;
+    private int _nextNodeAt;
 
     public bool IsEmpty => _pending.Count == 0;
 
-    /// <summary>Adds an object, unless it has no references.</summary>
-    public void Push(object value, TypeLayout layout, bool mayBeOwner = false)
+    /// <summary>Adds an object, unless it has no references. No object may be on the stack twice.</summary>
+    public void Push(object value, TypeLayout layout)
     {
-        if (layout.Reader is not null)
-            _pending.Add(new Pending(value, layout, NextIndex: 0, mayBeOwner));
+        if (layout.Reader is null)
+            return;
+
+        if (layout == _parent)
+            _nextNodeAt = _pending.Count;
+        _pending.Add(value);
     }
 
-    public Pending Pop()
-    {
-        Pending next = _pending[^1];
-        _pending.RemoveAt(_pending.Count - 1);
-        return next;
-    }
+    public object Pop() => _pending.RemoveLast();
 
     /// <summary>Passes the references of a popped object to a visitor, which may push.</summary>
-    public void Read(in Pending popped, IReferenceVisitor visitor)
+    public void Read(object popped, TypeLayout layout, IReferenceVisitor visitor)
     {
-        if (popped.Layout.IsArray)
-            ReadElements(popped, visitor);
+        if (layout.IsArray)
+            ReadElements((Array)popped, layout.Reader!, visitor);
         else
-            ReadFields(popped, visitor);
+            ReadFields(popped, layout, visitor);
     }
 
-    public void Clear() => _pending.Clear();
-
-    private void ReadElements(in Pending array, IReferenceVisitor visitor)
+    public void Clear()
     {
-        long length = ((Array)array.Value).LongLength;
-        long end = Math.Min(length, (long)array.NextIndex + ElementsAtOnce);
-        if (end < length)
-            _pending.Add(array with { NextIndex = (uint)end });
-
-        ReferenceReader reader = array.Layout.Reader!;
-        for (long index = array.NextIndex; index < end; index++)
-            reader(array.Value, (nint)index, visitor);
+        _pending.Clear();
+        _begun.Clear();
+        _parent = null;
     }
 
-    private void ReadFields(in Pending parent, IReferenceVisitor visitor)
+    private void ReadElements(Array array, ReferenceReader reader, IReferenceVisitor visitor)
+    {
+        bool isBegun = _begun.Count > 0 && _begun[_begun.Count - 1].Array == array;
+        long start = isBegun ? _begun.RemoveLast().NextIndex : 0;
+        long end = Math.Min(array.LongLength, start + ElementsAtOnce);
+        if (end < array.LongLength)
+        {
+            _pending.Add(array);
+            _begun.Add((array, end));
+        }
+
+        for (long index = start; index < end; index++)
+            reader(array, (nint)index, visitor);
+    }
+
+    private void ReadFields(object parent, TypeLayout layout, IReferenceVisitor visitor)
     {
         int first = _pending.Count;
-        parent.Layout.Reader!(parent.Value, 0, visitor);
+        (_parent, _nextNodeAt) = (layout, first);
+        layout.Reader!(parent, 0, visitor);
 
         // The next node of a linked list goes below this node's payload. Otherwise all payloads would wait on the stack.
-        int last = _pending.Count - 1;
-        if (last > first && _pending[last].Layout == parent.Layout)
-            (_pending[first], _pending[last]) = (_pending[last], _pending[first]);
+        if (_nextNodeAt > first)
+            (_pending[first], _pending[_nextNodeAt]) = (_pending[_nextNodeAt], _pending[first]);
     }
-
-    // An array of any rank has fewer than 2^32 elements.
-    public readonly record struct Pending(object Value, TypeLayout Layout, uint NextIndex, bool MayBeOwner);
 }

@@ -11,18 +11,24 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
 
     public long Number => number;
 
+    /// <summary>Whether it is a part of a recount, and so never gives up.</summary>
+    public bool IsExact { get; set; }
+
+    /// <summary>The heap bytes that its walks have seen. Null until they have ended, and if one has given up.</summary>
+    public long? WalkedBytes { get; set; }
+
     /// <summary>The bytes that were still charged for owners which it has found collected.</summary>
     public long DeadOwnerBytes { get; private set; }
 
-    /// <inheritdoc cref="Registration{TValue}.TryRead"/>
-    public bool TryCall(Registration<TValue> registration, out object? owner, out TValue? value)
+    /// <inheritdoc cref="Registration{TValue}.Read"/>
+    public string? Call(Registration<TValue> registration, out object? owner, out TValue? value)
     {
         _isInFunction = true;
-        bool hasReturned = registration.TryRead(out owner, out value);
+        string? failure = registration.Read(out owner, out value);
         _isInFunction = false;
         if (owner is null)
             DeadOwnerBytes = Saturating.Add(DeadOwnerBytes, registration.Bytes);
-        return hasReturned;
+        return failure;
     }
 
     /// <summary>Marks all figures as incomplete if a user's function holds the reading up. Any thread may call it.</summary>

@@ -41,14 +41,17 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
-    /// <summary>Whether watched bytes count toward limits at one of the nodes. It allocates nothing.</summary>
-    public bool HasLimitingNode()
+    /// <summary>The number of the last reading that has begun.</summary>
+    public long LastBegun => Volatile.Read(ref _readings);
+
+    /// <summary>Whether watched bytes count toward limits at this node or one below. It allocates nothing.</summary>
+    public bool HasLimitingNode(MemoryTrace above)
     {
         lock (_lock)
         {
             foreach (MemoryTrace node in _nodes)
             {
-                if (node.IsLimitingWatchedBytes)
+                if (node.IsLimitingWatchedBytes && above.Contains(node))
                     return true;
             }
 
@@ -56,12 +59,10 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
-    /// <summary>The bytes that are charged at a node and below, without those of <see cref="MemoryTrace.WatchAll"/>.</summary>
-    public long SumBytes(MemoryTrace node)
+    public Registration<TValue>[] ToArray()
     {
         lock (_lock)
-            return _all.Where(one => !one.IsRoot && node.Contains(one.Node))
-                .Aggregate(0L, static (sum, one) => Saturating.Add(sum, one.Bytes));
+            return [.. _all];
     }
 
     public void Add(Registration<TValue> registration)
@@ -90,14 +91,14 @@ internal sealed class RegistrationList<TValue>
             return new Reading<TValue>([.. _all], ++_readings);
     }
 
-    /// <summary>Stands for a reading that has run out of memory. It allocates nothing.</summary>
-    public void FailAll()
+    /// <summary>Stands for a reading that an exception has ended. It allocates nothing.</summary>
+    public void FailAll(string reason)
     {
         lock (_lock)
         {
             _readings++;
             foreach (Registration<TValue> registration in _all)
-                registration.Publish(registration.Failed, _readings);
+                registration.Publish(registration.Failed(reason), _readings);
         }
     }
 

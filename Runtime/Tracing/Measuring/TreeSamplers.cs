@@ -14,9 +14,10 @@ internal sealed class TreeSamplers(MemoryTrace root, ReadingClock clock)
     /// <inheritdoc cref="Sampler{TValue}.DeadOwnerBytes"/>
     public long DeadOwnerBytes => Gauges.DeadOwnerBytes + Watches.DeadOwnerBytes;
 
-    public void Measure()
+    /// <param name="isExact">Whether it is a part of a recount, and so never gives up.</param>
+    public void Measure(bool isExact = false)
     {
         Gauges.Read();
-        Watches.Read();
+        Watches.Read(isExact);
     }
 }

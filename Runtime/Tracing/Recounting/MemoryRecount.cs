@@ -1,27 +1,19 @@
-using System.Globalization;
+using static MemTrace.MismatchMessage;
 
 namespace MemTrace;
 
 /// <summary>What some roots keep alive, beside what a trace counts. Immutable, and it refers to none of their objects.</summary>
 public sealed class MemoryRecount
 {
-    private const int HoldersInMessage = 10;
-
-    private const string UncountedAdvice =
-        "Count or watch the holder that the trace lacks. Unused capacity is a possible cause: a slice, a list and a stream keep their whole array.";
-    private const string UnreportedAdvice =
-        "Report or dispose each copy. MemoryTrace.FindLeaks() tells where it was taken.";
-    private const string OvercountedAdvice =
-        "Look for a missing Subtract, or for a holder that no root reaches. Sharing is a possible cause: a buffer that two holders add is held only once.";
-
     private readonly HeldMemory _held;
     private readonly TraceCount _counted;
+    private readonly string[] _accepted;
 
-    internal MemoryRecount(HeldMemory held, TraceCount counted)
+    internal MemoryRecount(HeldMemory held, TraceCount counted, string[]? accepted = null)
     {
-        (_held, _counted) = (held, counted);
+        (_held, _counted, _accepted) = (held, counted, accepted ?? []);
         Holders = Array.AsReadOnly(held.Holders);
-        HeldBytes = held.Holders.Sum(holder => holder.Bytes);
+        HeldBytes = held.Bytes;
     }
 
     /// <summary>The heap bytes that the roots keep alive.</summary>
@@ -30,16 +22,44 @@ public sealed class MemoryRecount
     /// <summary>The node's total bytes, without those of <see cref="MemoryTrace.WatchAll"/>.</summary>
     public long CountedBytes => _counted.TotalBytes;
 
-    /// <summary>Whether the walk has missed a part. <see cref="ToString"/> gives the reason.</summary>
+    /// <summary>Whether the walk has missed a part, or the readings since this one have failed. <see cref="ToString"/> gives the reason.</summary>
     public bool IsIncomplete => _held.Failure is not null;
 
     /// <summary>How many roots were walked. A root of <see cref="MemoryTrace.WatchAll"/> leaves when it is collected.</summary>
     public int RootCount => _held.Roots;
 
+    /// <summary>How many objects were left out because the runtime cannot tell their type. They make no result incomplete.</summary>
+    public int SkippedObjects => _held.SkippedObjects;
+
+    /// <summary>When the walk began.</summary>
+    public DateTimeOffset ReadAt => _held.ReadAt;
+
+    /// <summary>The bytes that survived the last full garbage collection before this reading of <see cref="MemoryTrace.WatchAll"/>.</summary>
+    /// <remarks>It is null before the first such collection, and in the result of <see cref="MemoryTrace.Recount"/>.</remarks>
+    public long? LiveHeapBytes => _held.LiveHeap?.Bytes;
+
+    /// <summary>The part of <see cref="LiveHeapBytes"/> that the roots held neither at the reading before that collection nor at the one after it.</summary>
+    public long? OutsideBytes => _held.LiveHeap?.OutsideBytes;
+
     /// <summary>The rows, largest first. Their bytes add up to <see cref="HeldBytes"/>.</summary>
     public IReadOnlyList<RecountedHolder> Holders { get; }
 
-    /// <summary>Asserts that the trace counts at least the roots' buffers. Entry caches and their copies are left out of both sums.</summary>
+    /// <summary>Accepts holders that nothing counts yet: <see cref="ThrowIfUncounted"/> of the result leaves their buffers out.</summary>
+    /// <remarks>Name no holder that is counted, or its count can hide another holder. A name may match nothing.</remarks>
+    /// <param name="holders">Names of rows, as in <c>Server.History</c>, or of classes, which stand for all their rows.</param>
+    /// <returns>A result with the same figures, which also accepts what this one does.</returns>
+    /// <exception cref="ArgumentNullException">The array or a name is null.</exception>
+    /// <exception cref="ArgumentException">A name is empty.</exception>
+    public MemoryRecount Without(params string[] holders)
+    {
+        ArgumentNullException.ThrowIfNull(holders);
+        foreach (string name in holders)
+            ArgumentException.ThrowIfNullOrWhiteSpace(name, nameof(holders));
+        return new MemoryRecount(_held, _counted, [.. _accepted, .. holders]);
+    }
+
+    /// <summary>Asserts that the trace counts at least the roots' buffers.</summary>
+    /// <remarks>Both sums leave out entry caches, their copies, and what the node's watches read. Test doubles have no buffers.</remarks>
     /// <param name="toleranceBytes">By how many bytes the buffers may exceed the count.</param>
     /// <exception cref="MemoryMismatchException">
     /// The buffers exceed the count, an <see cref="EntryCache"/> behind the roots has an unreported copy, or the walk is incomplete.
@@ -48,22 +68,10 @@ public sealed class MemoryRecount
     public void ThrowIfUncounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        long buffers = Holders.Sum(InexactBuffers);
-        List<string> advice = [];
-        if (_held.UnreportedCopies > 0)
-            advice.Add(
-                $"Copies of an EntryCache that are not reported: {Format(_held.UnreportedCopies)}. {UnreportedAdvice}"
-            );
-        if (buffers - _counted.BytesBesideEntryCaches > toleranceBytes)
-            advice.Add(UncountedAdvice);
-
-        ThrowIfFaulty(
-            $"The roots hold {Format(buffers)} bytes in buffers, and the trace counts {Format(_counted.BytesBesideEntryCaches)}.",
-            InexactBuffers,
-            advice
-        );
-
-        static long InexactBuffers(RecountedHolder holder) => IsExact(holder) ? 0 : holder.BufferBytes;
+        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !IsAccepted(row.Name));
+        bool isUncounted = rows.Sum(row => row.Buffers.Unwatched) - _counted.CoveringBytes > toleranceBytes;
+        if (isUncounted || _held.UnreportedCopies > 0 || IsIncomplete)
+            throw new MemoryMismatchException(ForUncounted(_held, rows, _counted.CoveringBytes, isUncounted));
     }
 
     /// <summary>Asserts that the roots hold at least the bytes from <see cref="MemoryTrace.Add"/>. Reservations and gauges are left out.</summary>
@@ -73,12 +81,8 @@ public sealed class MemoryRecount
     public void ThrowIfOvercounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        long held = _held.BytesBesideEntryCaches;
-        ThrowIfFaulty(
-            $"The trace counts {Format(_counted.AddedBytes)} bytes from Add, and the roots hold {Format(held)}.",
-            static holder => IsExact(holder) ? 0 : holder.Bytes,
-            _counted.AddedBytes - held > toleranceBytes ? [OvercountedAdvice] : []
-        );
+        if (_counted.AddedBytes - _held.BytesBesideEntryCaches > toleranceBytes || IsIncomplete)
+            throw new MemoryMismatchException(ForOvercounted(_held, _counted.AddedBytes));
     }
 
     /// <summary>A table of all holders.</summary>
@@ -90,7 +94,7 @@ public sealed class MemoryRecount
             $"The roots hold {Format(HeldBytes)} bytes, and the trace counts {Format(CountedBytes)}.",
             Line("Bytes", "Buffers", "Holder"),
             .. Holders.Select(holder => Line(Format(holder.Bytes), Format(holder.BufferBytes), holder.Name)),
-            .. DescribeFailure(),
+            .. ListGaps(_held),
         ];
         return string.Join('\n', lines);
 
@@ -98,32 +102,6 @@ public sealed class MemoryRecount
             $"  {bytes.PadLeft(width)}  {buffers.PadLeft(width)}  {name}";
     }
 
-    private static bool IsExact(RecountedHolder holder) => holder.Name is HolderNames.EntryCaches or HolderNames.Copies;
-
-    private static string Format(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
-
-    private string[] DescribeFailure() => IsIncomplete ? [$"The walk is incomplete. {_held.Failure}"] : [];
-
-    private void ThrowIfFaulty(string sums, Func<RecountedHolder, long> bytesOf, List<string> advice)
-    {
-        if (advice.Count == 0 && !IsIncomplete)
-            return;
-
-        RecountedHolder[] rows = [.. Holders.Where(holder => bytesOf(holder) > 0).OrderByDescending(bytesOf)];
-        int width = rows is [var largest, ..] ? Format(bytesOf(largest)).Length : 0;
-        List<string> lines =
-        [
-            sums,
-            .. rows.Take(HoldersInMessage).Select(row => $"  {Format(bytesOf(row)).PadLeft(width)}  {row.Name}"),
-        ];
-        if (rows.Length > HoldersInMessage)
-            lines.Add($"  and {rows.Length - HoldersInMessage} more, which {nameof(Holders)} lists");
-
-        if (Holders.Any(IsExact))
-            lines.Add("Both sums leave out entry caches and their copies, which are exact.");
-
-        // The sums of an incomplete walk support no advice.
-        lines.AddRange(IsIncomplete ? DescribeFailure() : advice);
-        throw new MemoryMismatchException(string.Join('\n', lines));
-    }
+    private bool IsAccepted(string row) =>
+        Array.Exists(_accepted, name => row == name || HolderNames.IsOfClass(row, name));
 }

@@ -3,12 +3,13 @@ namespace MemTrace;
 /// <summary>One row of a <see cref="MemoryRecount"/>. Immutable.</summary>
 public sealed class RecountedHolder
 {
-    internal RecountedHolder(string name, long bytes, long bufferBytes) =>
-        (Name, Bytes, BufferBytes) = (name, bytes, bufferBytes);
+    internal RecountedHolder(string name, long bytes, BufferSums buffers, RecountedType[] types) =>
+        (Name, Bytes, Buffers, Types) = (name, bytes, buffers, Array.AsReadOnly(types));
 
     /// <summary>
-    /// A field, as in <c>Lobby._sessions</c>, or a suspended method, as in <c>await in Mailer.Send</c>. The other names are
-    /// <c>EntryCache</c>, <c>CachedEntries</c> and <c>libraries</c>.
+    /// A field, as in <c>Lobby._sessions</c>, or a suspended method, as in <c>await in Mailer.Send</c>. Without either, it
+    /// is a large service of the framework, as in <c>MemoryCache</c>, or a test double. The other names are <c>EntryCache</c>,
+    /// <c>CachedEntries</c> and <c>libraries</c>.
     /// </summary>
     public string Name { get; }
 
@@ -16,8 +17,22 @@ public sealed class RecountedHolder
     public long Bytes { get; }
 
     /// <summary>The part of <see cref="Bytes"/> that is the content of strings and arrays of numbers with at least 128 bytes.</summary>
-    /// <remarks>It leaves out the buckets of hash tables, the idle arrays of pools, and what only the framework's services keep.</remarks>
-    public long BufferBytes { get; }
+    /// <remarks>It leaves out hash buckets, queues of keys, a pool's idle arrays, and what only the framework's services or test doubles keep.</remarks>
+    public long BufferBytes => Buffers.All;
+
+    /// <summary>The three types with the most bytes in this row, largest first.</summary>
+    public IReadOnlyList<RecountedType> Types { get; }
+
+    internal BufferSums Buffers { get; }
+
+    /// <summary>Whether the trace has exactly its bytes, without any count by the user.</summary>
+    internal bool IsExact => Name is HolderNames.EntryCaches or HolderNames.Copies;
+
+    /// <summary>Whether it is a test double with arrays that would otherwise be buffers.</summary>
+    internal bool IsLeftOutDouble { get; init; }
+
+    /// <summary>Whether it has a <c>MemoryCache</c> that does not count itself.</summary>
+    internal bool HasPlainMemoryCache { get; init; }
 
     /// <summary>The name and the bytes.</summary>
     public override string ToString() => FormattableString.Invariant($"{Name}: {Bytes:N0} bytes");

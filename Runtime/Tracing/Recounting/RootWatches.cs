@@ -5,24 +5,30 @@ namespace MemTrace;
 /// Each root is a registration among the watched fields, so it has their weak handle, pace and marks. All share one walk,
 /// whose bytes the oldest living root charges.
 /// </remarks>
-internal sealed class RootWatches
+/// <param name="node">The root of the tree.</param>
+internal sealed class RootWatches(MemoryTrace node)
 {
     private readonly Lock _lock = new();
-    private volatile Result? _last;
 
-    // As in WatchSampler, new tables for each reading would cause collections just while it holds all roots.
-    private WeakReference? _idleSet;
+    // Null until a reading has met a root.
+    private Result? _last;
+
+    // Why the readings since that one have failed. It joins the result when that is asked for, since a full heap has no room for it.
+    private string? _failure;
 
     /// <inheritdoc cref="MemoryTrace.LastRecount"/>
-    public MemoryRecount? Last =>
-        _last switch
+    public MemoryRecount? Last
+    {
+        get
         {
-            null => null,
-            var last when Array.Exists(last.Roots, static root => root.ReadOwner() is not null) => last.Recount,
+            Result? last = ReadLast();
 
             // The timer has stopped with the last registration, so no reading would replace the old rows.
-            var last => new MemoryRecount(new HeldMemory(Roots: 0, Holders: []), last.Counted),
-        };
+            return last is null || Array.Exists(last.Roots, static root => root.ReadOwner() is not null)
+                ? last?.Recount
+                : new MemoryRecount(new HeldMemory(Roots: 0, Holders: []) { ReadAt = last.Held.ReadAt }, last.Counted);
+        }
+    }
 
     public static IDisposable Register(MemoryTrace node, WatchSampler sampler, object[] roots) =>
         new Registrations(
@@ -33,54 +39,109 @@ internal sealed class RootWatches
             )
         );
 
-    /// <summary>Walks the roots, and sets the sample of one to the bytes that the tree lacks.</summary>
-    /// <param name="node">The root of the tree.</param>
+    /// <summary>Walks the roots, if there are any, and sets the sample of one to the bytes that the tree lacks.</summary>
     /// <param name="reading">Has the roots and the watched fields.</param>
+    /// <param name="walk">The search of this reading.</param>
     /// <param name="samples">The new samples of those fields.</param>
-    public void AddSample(MemoryTrace node, Reading<object?> reading, Sample[] samples)
+    /// <returns>The bytes that the roots hold. Zero if the walk has given up.</returns>
+    public long AddSample(Reading<object?> reading, HeapWalker walk, Sample[] samples)
     {
-        Registration<object?>[] watches = reading.Registrations;
+        Registration<object?>[] watches = Array.FindAll(reading.Registrations, static watch => watch.IsRoot);
+        if (watches.Length == 0)
+            return 0;
+
         long fieldBytes = samples.Sum(static sample => sample.Bytes);
         var before = TraceCount.Read(node, fieldBytes);
+        GCMemoryInfo collection = FullCollections.Last;
+        (Registration<object?>[] living, List<object> roots) = Resolve(reading, watches);
+        NoteFirstReading(living, before);
+        HeldMemory? held = new RootWalk(walk, roots).Run();
+        roots.Clear();
+        if (held is null)
+            return 0;
+
+        // The walk may have seen bytes that a cache has evicted meanwhile. To charge them here would cause another eviction.
+        var after = TraceCount.Read(node, fieldBytes);
+        TraceCount counted = before.TotalBytes > after.TotalBytes ? before : after;
+        if (living is [var oldest, ..])
+            samples[Array.IndexOf(reading.Registrations, oldest)] = new Sample(
+                Math.Max(0, held.Bytes - counted.TotalBytes),
+                held.Failure
+            );
+
+        lock (_lock)
+        {
+            if (reading.Number > _last!.Reading)
+                (_last, _failure) = (
+                    new Result(
+                        reading.Number,
+                        living,
+                        held with
+                        {
+                            LiveHeap = LiveHeap.Pair(collection, _last.Held, held),
+                        },
+                        counted
+                    ),
+                    null
+                );
+        }
+
+        return held.Bytes;
+    }
+
+    /// <summary>Makes the last result incomplete, until a reading succeeds. It allocates nothing.</summary>
+    public void NoteFailure(string reason)
+    {
+        lock (_lock)
+            _failure = reason;
+    }
+
+    private static (Registration<object?>[] Living, List<object> Roots) Resolve(
+        Reading<object?> reading,
+        Registration<object?>[] watches
+    )
+    {
         List<Registration<object?>> living = [];
         List<object> roots = [];
-        foreach (Registration<object?> watch in watches.Where(static watch => watch.IsRoot))
+        foreach (Registration<object?> watch in watches)
         {
-            if (reading.TryCall(watch, out _, out object? root) && root is not null)
+            if (reading.Call(watch, out _, out object? root) is null && root is not null)
             {
                 living.Add(watch);
                 roots.Add(root);
             }
         }
 
-        VisitedSet visited = Interlocked.Exchange(ref _idleSet, null)?.Target as VisitedSet ?? new VisitedSet();
-        HeldMemory held = RootWalk.Run(roots, visited);
-        Volatile.Write(ref _idleSet, new WeakReference(visited));
-        roots.Clear();
+        return ([.. living], roots);
+    }
 
-        // The walk may have seen bytes that a cache has evicted meanwhile. To charge them here would cause another eviction.
-        var after = TraceCount.Read(node, fieldBytes);
-        TraceCount counted = before.TotalBytes > after.TotalBytes ? before : after;
-        var recount = new MemoryRecount(held, counted);
-        if (living is [var oldest, ..])
-            samples[Array.IndexOf(watches, oldest)] = new Sample(
-                Math.Max(0, recount.HeldBytes - recount.CountedBytes),
-                recount.IsIncomplete
+    // If the first walk fails, this result without rows carries the reason.
+    private void NoteFirstReading(Registration<object?>[] roots, TraceCount counted)
+    {
+        lock (_lock)
+            _last ??= new Result(
+                Reading: 0,
+                roots,
+                new HeldMemory(roots.Length, []) { ReadAt = DateTimeOffset.UtcNow },
+                counted
             );
+    }
 
+    private Result? ReadLast()
+    {
         lock (_lock)
         {
-            if (_last is null || reading.Number > _last.Reading)
-                _last = new Result(reading.Number, [.. living], recount, counted);
+            if (_last is not null && _failure is not null && _failure != _last.Held.Failure)
+                _last = new Result(_last.Reading, _last.Roots, _last.Held with { Failure = _failure }, _last.Counted);
+            bool isFirstWalkRunning = _last is { Reading: 0, Held.Failure: null };
+            return isFirstWalkRunning ? null : _last;
         }
     }
 
-    private sealed record Result(
-        long Reading,
-        Registration<object?>[] Roots,
-        MemoryRecount Recount,
-        TraceCount Counted
-    );
+    private sealed record Result(long Reading, Registration<object?>[] Roots, HeldMemory Held, TraceCount Counted)
+    {
+        public MemoryRecount Recount { get; } = new(Held, Counted);
+    }
 
     private sealed class Registrations(IDisposable[] roots) : IDisposable
     {

@@ -1,9 +1,10 @@
 namespace MemTrace;
 
-/// <summary>The times that set the pace of readings.</summary>
+/// <summary>The figures that set the pace of readings.</summary>
 /// <param name="Timers">The timers and the elapsed time.</param>
 /// <param name="ReadWork">Reads how long the calling thread has worked. Only differences have a meaning.</param>
-internal sealed record ReadingClock(TimeProvider Timers, Func<TimeSpan> ReadWork)
+/// <param name="ReadHeapBytes">Reads the size of the heap.</param>
+internal sealed record ReadingClock(TimeProvider Timers, Func<TimeSpan> ReadWork, Func<long> ReadHeapBytes)
 {
-    public static ReadingClock System { get; } = new(TimeProvider.System, ThreadTime.Read);
+    public static ReadingClock System { get; } = new(TimeProvider.System, ThreadTime.Read, HeapUsage.ReadBytes);
 }

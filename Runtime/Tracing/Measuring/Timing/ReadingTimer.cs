@@ -1,9 +1,15 @@
 namespace MemTrace;
 
 /// <summary>Reads a sampler each second, or as much less often as its share of a core demands. Thread-safe.</summary>
-/// <remarks>During a reading, the same timer goes on firing, and tells the sampler that the reading is overdue.</remarks>
+/// <remarks>
+/// Once a pause is as long as a burst would need, the timer looks at the heap each second, and ends the pause if that has grown
+/// much. During a reading, the same timer goes on firing, and tells the sampler that the reading is overdue.
+/// </remarks>
 internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
 {
+    private const long SmallestBurstBytes = 64_000_000;
+    private const int BurstShareOfHeap = 4;
+
     private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_overdueAfter = TimeSpan.FromSeconds(3);
 
@@ -15,6 +21,10 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     private volatile bool _isReading;
     private int _suspensions;
     private long _pausedAt;
+
+    // Whether the next tick comes before the end of the pause, and the size of the heap when the last reading began.
+    private bool _looksForBurst;
+    private long _heapBytes;
 
     // One costly reading says little: it may have met the compiler or a collection. So the lower of these two counts.
     private TimeSpan _lastWork;
@@ -35,7 +45,7 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
         lock (_lock)
         {
             if (_timer is not null && !_isReading)
-                FireAfter(ChoosePause() - clock.Timers.GetElapsedTime(_pausedAt));
+                ContinuePause(shortest: TimeSpan.Zero);
         }
     }
 
@@ -56,6 +66,7 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     private ITimer Start()
     {
         (_pausedAt, _lastWork, _earlierWork) = (clock.Timers.GetTimestamp(), default, default);
+        _looksForBurst = false;
         using (ExecutionContext.SuppressFlow())
         {
             return clock.Timers.CreateTimer(
@@ -88,12 +99,17 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
             if (_timer is null || _isReading)
                 return false;
 
-            _isReading = _suspensions == 0;
-            if (_isReading)
-                _timer.Change(s_overdueAfter, s_overdueAfter);
-            else
-                FireAfter(s_minPause);
-            return _isReading;
+            long heapBytes = ReadHeapBytes();
+            bool isBurst = heapBytes - _heapBytes >= Math.Max(SmallestBurstBytes, _heapBytes / BurstShareOfHeap);
+            if (_suspensions > 0 || (_looksForBurst && !isBurst))
+            {
+                ContinuePause(shortest: s_minPause);
+                return false;
+            }
+
+            (_isReading, _heapBytes) = (true, heapBytes);
+            _timer.Change(s_overdueAfter, s_overdueAfter);
+            return true;
         }
     }
 
@@ -105,7 +121,7 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
             (_earlierWork, _lastWork) = (_lastWork, work);
             if (sampler.HasRegistrations)
             {
-                FireAfter(ChoosePause());
+                ContinuePause(shortest: TimeSpan.Zero);
                 return;
             }
 
@@ -114,13 +130,31 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
         }
     }
 
-    private TimeSpan ChoosePause()
+    // Asking allocates, so it can fail on a full heap.
+    private long ReadHeapBytes()
     {
-        int percent = sampler.CorePercent;
-        long work = Math.Min(_lastWork.Ticks, _earlierWork.Ticks);
-        return new TimeSpan(Math.Max(s_minPause.Ticks, work * (100 - percent) / percent));
+        try
+        {
+            return clock.ReadHeapBytes();
+        }
+        catch (OutOfMemoryException)
+        {
+            return _heapBytes;
+        }
     }
 
-    private void FireAfter(TimeSpan pause) =>
-        _timer!.Change(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+    private void ContinuePause(TimeSpan shortest)
+    {
+        TimeSpan paused = clock.Timers.GetElapsedTime(_pausedAt);
+        TimeSpan untilBurst = PauseFor(sampler.CorePercentInABurst) - paused;
+        TimeSpan next = untilBurst > shortest ? untilBurst : shortest;
+        _looksForBurst = paused + next < PauseFor(sampler.CorePercent);
+        _timer!.Change(next, Timeout.InfiniteTimeSpan);
+    }
+
+    private TimeSpan PauseFor(int corePercent)
+    {
+        long work = Math.Min(_lastWork.Ticks, _earlierWork.Ticks);
+        return new TimeSpan(Math.Max(s_minPause.Ticks, work * (100 - corePercent) / corePercent));
+    }
 }

@@ -1,21 +1,28 @@
+using System.Runtime.CompilerServices;
 using MemTrace.Tests.Proofs;
-using static MemTrace.Tests.Measuring.Walking.AddressMarksTests;
+using static MemTrace.Tests.Heap.AddressMarksTests;
 
-namespace MemTrace.Tests.Measuring.Walking;
+namespace MemTrace.Tests.Heap;
 
 [Collection(AloneCollection.Name)]
-public sealed class VisitedSetTests
+public sealed class VisitedSetTests : IDisposable
 {
-    private readonly VisitedSet _set = new() { MayUseAddresses = true };
+    private const int FirstStage = HeapWalker.FirstByIdentity;
+
+    private readonly VisitedSet _set = new();
+
+    public VisitedSetTests() => _set.Reset(FirstStage, secondStage: int.MaxValue);
+
+    public void Dispose() => _set.Clear();
 
     [Theory]
-    [InlineData(VisitedSet.MaxByIdentity, true, false)]
-    [InlineData(VisitedSet.MaxByIdentity + 1, true, true)]
-    [InlineData(VisitedSet.MaxByIdentity + 1, false, false)]
+    [InlineData(FirstStage, true, false)]
+    [InlineData(FirstStage + 1, true, true)]
+    [InlineData(FirstStage + 1, false, false)]
     public void FullCollection_MakesOnlyMarksByAddressStale(int count, bool mayUseAddresses, bool isStale)
     {
         object[] objects = OldObjects(count);
-        _set.MayUseAddresses = mayUseAddresses;
+        _set.Reset(mayUseAddresses ? FirstStage : int.MaxValue, int.MaxValue);
         Assert.Equal(count, objects.Count(_set.Add));
 
         GC.Collect();
@@ -29,7 +36,7 @@ public sealed class VisitedSetTests
     [Fact]
     public void ObjectsFromBeforeTheChangeToAddresses_StayInTheSet()
     {
-        object[] objects = OldObjects(2 * VisitedSet.MaxByIdentity);
+        object[] objects = OldObjects(2 * FirstStage);
 
         Assert.Equal(objects.Length, objects.Count(_set.Add));
         Assert.Equal(0, objects.Count(_set.Add));
@@ -42,11 +49,45 @@ public sealed class VisitedSetTests
         Assert.Contains(Enumerable.Range(0, 10), _ => TryFindAgainUntilPromoted());
     }
 
+    [Fact]
+    public void YoungObjectsBeyondTheSecondStage_AreMarkedByAddress_UntilAnyCollection()
+    {
+        _set.Reset(firstStage: 10, secondStage: 100);
+        GC.Collect();
+        object[] young = [.. Enumerable.Range(0, 1000).Select(_ => new object())];
+
+        Assert.Equal((young.Length, 0, false), (young.Count(_set.Add), young.Count(_set.Add), _set.IsStale()));
+
+        GC.Collect(0);
+        Assert.True(_set.IsStale());
+    }
+
+    [Fact]
+    public void Set_KeepsNoObjectAlive_AndStillKnowsTheOthers()
+    {
+        object[] kept = [.. Enumerable.Range(0, 1000).Select(_ => new object())];
+        WeakReference dropped = AddAndDrop();
+        Assert.Equal(10, kept.Take(10).Count(_set.Add));
+
+        GC.Collect();
+
+        Assert.False(dropped.IsAlive);
+        Assert.Equal((kept.Length - 10, 0), (kept.Count(_set.Add), kept.Count(_set.Add)));
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private WeakReference AddAndDrop()
+    {
+        object[] value = [new byte[1000]];
+        Assert.True(_set.Add(value));
+        return new WeakReference(value);
+    }
+
     private bool TryFindAgainUntilPromoted()
     {
         // A large generation 2 has room for what is promoted.
         byte[][] ballast = [.. Enumerable.Range(0, 1000).Select(_ => new byte[80_000])];
-        object[] old = OldObjects(VisitedSet.MaxByIdentity);
+        object[] old = OldObjects(FirstStage);
         _set.Clear();
         Assert.Equal(old.Length, old.Count(_set.Add));
         List<object> added = [];

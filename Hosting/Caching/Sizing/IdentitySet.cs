@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 
-namespace MemTrace;
+namespace MemTrace.Hosting;
 
 /// <summary>The objects that a walk has visited. Not thread-safe.</summary>
 /// <remarks>Unlike a <see cref="HashSet{T}"/>, it is cleared in proportion to its count, so a large value slows no later one.</remarks>

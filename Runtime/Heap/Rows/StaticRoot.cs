@@ -6,8 +6,14 @@ namespace MemTrace;
 /// <summary>The static fields of a type that was passed as a root.</summary>
 /// <param name="Fields">The name of each field's row, and its value.</param>
 /// <param name="IsCache">Whether the type is an annotated cache.</param>
+/// <param name="IsOfProgram">Whether it is outside the frameworks and the tests.</param>
 /// <param name="Failure">Why the fields could not be read, or null.</param>
-internal sealed record StaticRoot((string Name, object? Value)[] Fields, bool IsCache, string? Failure = null)
+internal sealed record StaticRoot(
+    (string Name, object? Value)[] Fields,
+    bool IsCache,
+    bool IsOfProgram,
+    string? Failure = null
+)
 {
     private const BindingFlags Statics = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
@@ -22,13 +28,19 @@ internal sealed record StaticRoot((string Name, object? Value)[] Fields, bool Is
             IEnumerable<FieldInfo> fields = type.GetFields(Statics).Where(HoldsSharedObjects);
             return new(
                 [.. fields.Select(field => (HolderNames.OfField(field, type), field.GetValue(null)))],
-                CacheClasses.Includes(type)
+                CacheClasses.Includes(type),
+                TestDoubles.IsOfProgram(type)
             );
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             string cause = exception.GetBaseException().GetType().Name;
-            return new([], IsCache: false, $"The static fields of {type} cannot be read, because of a {cause}.");
+            return new(
+                [],
+                IsCache: false,
+                IsOfProgram: false,
+                $"The static fields of {type} cannot be read, because of a {cause}."
+            );
         }
     }
 

@@ -1,7 +1,7 @@
 using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Support;
 
-namespace MemTrace.Tests.Measuring.Walking;
+namespace MemTrace.Tests.Heap;
 
 /// <summary>Another process reads the graphs, because a process cannot change its collector.</summary>
 [Collection(AloneCollection.Name)]

@@ -1,7 +1,8 @@
+using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Proofs;
-using static MemTrace.Tests.Measuring.Walking.AddressMarksTests;
+using static MemTrace.Tests.Heap.AddressMarksTests;
 
-namespace MemTrace.Tests.Measuring.Walking;
+namespace MemTrace.Tests.Heap;
 
 [Collection(AloneCollection.Name)]
 public sealed class LargeHeapTests : MeasuringTest
@@ -25,7 +26,10 @@ public sealed class LargeHeapTests : MeasuringTest
         object[] large = [.. Enumerable.Range(0, 1000).Select(_ => new object())];
         WatchedField[] fields = [new(this, large, WatchKind.Cache), new(this, new[] { Block() }, WatchKind.Holder)];
 
-        Sample[] samples = new TreeWalk(maxObjects: 100).Measure(fields, counted: []);
+        Sample[] samples = new FieldWalk(new HeapWalker(new() { MaxObjects = 100 }), new OwnerTable()).Run(
+            fields,
+            counted: []
+        );
 
         Assert.True(samples[0].IsIncomplete);
         Assert.InRange(samples[0].Bytes, 8024 + 100 * 24, 8024 + 200 * 24);
@@ -52,7 +56,7 @@ public sealed class LargeHeapTests : MeasuringTest
     [Fact]
     public void BesideCompactingCollections_AReadingEnds_WithTheRightBytes()
     {
-        object[] items = OldObjects(3 * VisitedSet.MaxByIdentity);
+        object[] items = OldObjects(3 * HeapWalker.FirstByIdentity);
         Watch("first", items);
         Watch("second", items.Reverse().ToArray());
         long[] bytes = [];

@@ -5,9 +5,9 @@ using System.Runtime.Loader;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
-namespace MemTrace;
+namespace MemTrace.Hosting;
 
-/// <summary>The types at which every walk stops. Their objects belong to the process, and most lead to all of it.</summary>
+/// <summary>The types at which the sizing of an entry stops. Their objects belong to the process, and most lead to all of it.</summary>
 internal static class Infrastructure
 {
     private static readonly Type[] s_types =

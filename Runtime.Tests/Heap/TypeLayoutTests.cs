@@ -1,4 +1,4 @@
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Heap;
 
 public sealed class TypeLayoutTests
 {

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Tests.Proofs;
 
-namespace MemTrace.Tests.Measuring.Walking;
+namespace MemTrace.Tests.Heap;
 
 /// <summary>Other tests' full collections would move the objects.</summary>
 [Collection(AloneCollection.Name)]
@@ -105,7 +105,7 @@ public sealed class AddressMarksTests
     }
 
     [Fact]
-    public void ThisProcess_HasTheBuiltInCollector() => Assert.True(AddressMarks.AreSupported);
+    public void ThisProcess_HasTheBuiltInCollector() => Assert.True(AddressMarks.KnowsAges);
 
     internal static object[] OldObjects(int count)
     {

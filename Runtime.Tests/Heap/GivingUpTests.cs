@@ -1,0 +1,189 @@
+using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Proofs;
+using MemTrace.Tests.Support;
+
+namespace MemTrace.Tests.Heap;
+
+/// <summary>A reading gives up before it costs much memory, and a recount never does.</summary>
+[Collection(AloneCollection.Name)]
+public sealed class GivingUpTests : MeasuringTest
+{
+    private const int PageBytes = 20_000;
+
+    private readonly List<byte[]> _others = [];
+
+    public static TheoryData<bool> Kinds => [true, false];
+
+    [Theory, MemberData(nameof(Kinds))]
+    public void HeapThatGrowsDuringAReading_LeavesTheLastTotal_UntilOneSucceeds(bool watchesAll)
+    {
+        object?[] pages = Pages(5000);
+        Register(pages, watchesAll);
+        Root.Measure();
+        long before = Root.TotalBytes;
+        Array.Clear(pages, 0, 1000);
+
+        DuringWalks(everyObjects: 1000, times: 1, GrowTheHeap);
+        Root.Measure();
+
+        Assert.Equal(before, Root.TotalBytes);
+        Assert.Contains("the heap grew too fast", Root.FindIncompleteReason());
+        Assert.Equal(
+            watchesAll ? (true, before) : (null, null),
+            (Root.LastRecount?.IsIncomplete, Root.LastRecount?.HeldBytes)
+        );
+
+        Root.Measure();
+
+        Assert.Equal(before - 1000 * (PageBytes + 24 + 32), Root.TotalBytes);
+        Assert.Equal((null, false), (Root.FindIncompleteReason(), Root.LastRecount?.IsIncomplete ?? false));
+        GC.KeepAlive(pages);
+    }
+
+    [Fact]
+    public void FirstReadingThatGivesUp_HasNoRows_AndDoesNotPassForZero()
+    {
+        object?[] pages = Pages(8000);
+        Register(pages, watchesAll: true);
+
+        DuringWalks(everyObjects: 1000, times: 1, GrowTheHeap);
+        Root.Measure();
+
+        Assert.Empty(Root.LastRecount!.Holders);
+        Assert.Contains("The walk is incomplete. The reading gave up", Root.LastRecount.ToString());
+        Assert.Equal([Root], Root.FindIncompleteNodes());
+        GC.KeepAlive(pages);
+    }
+
+    [Fact]
+    public void SmallField_IsRead_HoweverTheRestOfTheHeapGrows()
+    {
+        Register(Pages(500), watchesAll: false);
+
+        DuringWalks(everyObjects: 100, times: 1, GrowTheHeap);
+        Root.Measure();
+
+        Assert.Equal((null, 10), (Root.FindIncompleteReason(), Root.TotalBytes / 1_000_000));
+    }
+
+    [Fact]
+    public void Recount_NeverGivesUp()
+    {
+        object?[] pages = Pages(5000);
+        Register(pages, watchesAll: false);
+
+        DuringWalks(everyObjects: 1000, times: 1, GrowTheHeap);
+        MemoryRecount recount = Root.Recount([pages]);
+
+        Assert.Equal((false, recount.HeldBytes), (recount.IsIncomplete, recount.CountedBytes));
+    }
+
+    [Theory, MemberData(nameof(Kinds))]
+    public void BesideFullCollections_AReadingGivesUp_WithinItsMemory(bool watchesAll)
+    {
+        object[] items = AddressMarksTests.OldObjects(1_000_000);
+        long allowed = 16_000_000 + FullCollections.SurvivingBytes / 10;
+        Register(items, watchesAll);
+
+        DuringWalks(everyObjects: 700_000, times: int.MaxValue, GC.Collect);
+
+        Assert.InRange(AllocatedByAReading(), 0, allowed);
+        Assert.Contains("collections kept moving", Root.FindIncompleteReason());
+        Assert.Equal(24 + 32L * items.Length, Root.Recount([items]).HeldBytes);
+    }
+
+    [Theory, MemberData(nameof(Kinds))]
+    public void QuietProgram_IsReadWhole_AlsoIfAllItsObjectsAreYoung(bool watchesAll)
+    {
+        const int Count = 2_000_000;
+        Assert.True(GC.TryStartNoGCRegion(150_000_000));
+        object[] items = new object[Count];
+        for (int at = 0; at < Count; at++)
+            items[at] = new object();
+        GC.EndNoGCRegion();
+        Register(items, watchesAll);
+        Assert.Equal(0, GC.GetGeneration(items[0]));
+
+        Assert.InRange(AllocatedByAReading(), 0, 16_000_000);
+
+        Assert.Equal((24 + 32L * Count, null), (Root.TotalBytes, Root.FindIncompleteReason()));
+        GC.KeepAlive(items);
+    }
+
+    [Fact, LongTest]
+    public async Task ProgramThatFitsItsHeap_StillFitsBesideReadings() =>
+        Assert.Equal(
+            ["incomplete at rest: False", "share of the heap: 100%"],
+            await SubjectProcess.RunAsync("turnover", "DOTNET_GCHeapHardLimit=0x10000000")
+        );
+
+    [Theory, MemberData(nameof(Kinds))]
+    public void ObjectWhoseTypeCannotBeRead_IsSkipped_AndMakesNothingIncomplete(bool watchesAll)
+    {
+        object[] unreadable = [Block()];
+        object[] value = [unreadable, unreadable, Block()];
+        Root.EnsureTree().WalkOptions = new()
+        {
+            ReadType = one => one == unreadable ? throw new NotSupportedException() : one.GetType(),
+        };
+        Register(value, watchesAll);
+
+        MemoryRecount recount = Root.Recount([value]);
+
+        Assert.Equal((48 + BlockBytes, false), (Root.TotalBytes, Root.Snapshot().IsIncomplete));
+        Assert.Equal((1, false), (recount.SkippedObjects, recount.IsIncomplete));
+        const string Note = "\nObjects that were skipped, because their type cannot be read: 1.";
+        Assert.EndsWith(Note, recount.ToString());
+        Assert.EndsWith(Note, Record.Exception(() => Root.Recount(value, Block()).ThrowIfUncounted(0))?.Message);
+        Root.Add(1_000_000);
+        Assert.EndsWith(Note, Record.Exception(() => Root.Recount([value]).ThrowIfOvercounted())?.Message);
+    }
+
+    // The collections leave no garbage that could make up for later growth.
+    private static object?[] Pages(int count)
+    {
+        object?[] pages = [.. Enumerable.Range(0, count).Select(_ => new object[] { new byte[PageBytes] })];
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        GC.Collect();
+        return pages;
+    }
+
+    // More than a tenth of any heap that the other tests leave behind.
+    private void GrowTheHeap()
+    {
+        for (long bytes = 0; bytes < 80_000_000; bytes += PageBytes)
+            _others.Add(new byte[PageBytes]);
+        GC.Collect();
+    }
+
+    private void Register(object value, bool watchesAll) =>
+        _ = watchesAll ? Root.WatchAll(value) : Root.Watch(this, _ => value);
+
+    // On another thread, so that its allocations are not the reading's.
+    private void DuringWalks(int everyObjects, int times, Action action)
+    {
+        int objects = 0;
+        Root.EnsureTree().WalkOptions = new()
+        {
+            ReadType = value =>
+            {
+                if (++objects % everyObjects == 0 && objects / everyObjects <= times)
+                {
+                    var thread = new Thread(action.Invoke);
+                    thread.Start();
+                    thread.Join();
+                }
+
+                return value.GetType();
+            },
+        };
+    }
+
+    private long AllocatedByAReading()
+    {
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        Root.Measure();
+        return GC.GetAllocatedBytesForCurrentThread() - before;
+    }
+}

@@ -1,0 +1,239 @@
+namespace MemTrace;
+
+/// <summary>One pass over everything behind some roots, which charges each object to a region. Not thread-safe.</summary>
+/// <remarks>
+/// Each field of a long-lived object is walked depth-first. That ends at the next long-lived object, or at another one that
+/// <see cref="ClaimRules"/> moves to a later <see cref="Turn"/>. So the search is breadth-first among holders, and a reference
+/// back finds its target marked.
+/// </remarks>
+internal sealed class RowPass : IReferenceVisitor
+{
+    // Several times the objects of a web host's services, among which the caches are.
+    private const int ObjectsBetweenSurveys = 1 << 17;
+
+    private readonly HeapWalker _walk;
+    private readonly Survey _survey;
+    private readonly MetTypes<RowType> _types;
+    private readonly WatchedBuffers? _watched;
+    private readonly TurnQueue _turns = new();
+    private readonly ClaimRules _rules;
+    private readonly FieldValues _fieldValues = [];
+
+    // The region that is being walked, and the type of the object whose references are being visited.
+    private Region _region;
+    private TypeFacts? _parent;
+    private int _nextSurveyAt;
+
+    /// <param name="walk">It has no marks.</param>
+    /// <param name="survey">What earlier passes have found.</param>
+    /// <param name="watched">The buffers that need no count, if they are known.</param>
+    /// <param name="mayEndEarly">Whether to end once the pass is outdated, so that a large heap is not walked twice.</param>
+    public RowPass(HeapWalker walk, Survey survey, WatchedBuffers? watched, bool mayEndEarly)
+    {
+        (_walk, _survey, _types, _watched) = (walk, survey, survey.Types, watched);
+        _rules = new ClaimRules(survey, _turns);
+        _region = survey.Regions.Libraries;
+        _nextSurveyAt = mayEndEarly ? ObjectsBetweenSurveys : int.MaxValue;
+    }
+
+    public bool HasEndedEarly { get; private set; }
+
+    /// <inheritdoc cref="ClaimRules.UnreportedCopies"/>
+    public long UnreportedCopies => _rules.UnreportedCopies;
+
+    /// <param name="roots">The results of <see cref="StaticRoot.Resolve"/>.</param>
+    public void Run(IReadOnlyList<object> roots)
+    {
+        _survey.BeginPass();
+        AddFirstHolders();
+        _turns.HasBegun = true;
+        foreach (object root in roots)
+        {
+            if (root is StaticRoot statics)
+                AddStatics(statics);
+            else
+                AddField(root, _survey.Regions.Libraries);
+        }
+
+        while (_walk.MayGoOn && !HasEndedEarly && _turns.Take() is { } starts)
+        {
+            if (_turns.Current == Turn.Holders)
+                starts.Groups.ForEach(ListFields);
+            else
+                WalkTurn(starts.Groups);
+        }
+    }
+
+    void IReferenceVisitor.Visit(object? value, int field)
+    {
+        if (value is not null && Claim(value) is { } type)
+            Enter(value, type);
+    }
+
+    private void AddFirstHolders()
+    {
+        foreach ((Region region, _, ChunkedList<object?> holders) in _survey.FirstHolders.Groups)
+        {
+            // Its class may have turned out to be data.
+            foreach (object holder in holders.OfType<object>())
+            {
+                if (_types.Of(holder) is { IsLongLived: true } or { IsShard: true } or { Facts.Role: ObjectRole.Await })
+                    ClaimForTurn(holder, region);
+            }
+        }
+
+        if (!_survey.EntersEntryCaches)
+            return;
+
+        foreach (object part in _survey.EntryCacheParts)
+            _turns.Add(part, new(Turn.EntryCaches, _survey.Regions.Libraries), isMarked: false);
+    }
+
+    private void AddStatics(StaticRoot statics)
+    {
+        if (statics.IsOfProgram)
+            _survey.NoteProgram();
+        Turn turn = statics.IsCache ? Turn.Caches : Turn.Fields;
+        foreach ((string name, object? value) in statics.Fields)
+        {
+            if (value is not null)
+                AddField(
+                    value,
+                    _survey.Regions.Add(new Region(name, parent: null, RegionKind.Program) { Turn = turn })
+                );
+        }
+    }
+
+    private void ListFields(RegionStarts.Group holders)
+    {
+        foreach (object holder in holders.Objects.OfType<object>())
+        {
+            RowType type = _types.Of(holder)!;
+            _fieldValues.Clear();
+            type.Facts.Reader?.Invoke(holder, 0, _fieldValues);
+            if (_rules.IsDouble(type.Facts))
+                AddFieldsOfDouble(holder, type, holders.Region);
+            else
+                AddFieldsOfHolder(holder, type, holders.Region);
+        }
+    }
+
+    private void AddFieldsOfHolder(object holder, RowType type, Region above)
+    {
+        above.Charge(type, type.Facts.BytesOf(holder));
+        var regions = new Region?[type.Facts.ReferenceFields.Length];
+        foreach ((object value, int field) in _fieldValues)
+            AddField(value, regions[field] ??= _survey.Regions.AddField(type, field, above));
+    }
+
+    // What a double inherits from a class of the program is the program's.
+    private void AddFieldsOfDouble(object holder, RowType type, Region above)
+    {
+        Region own = _rules.RegionOfDouble(type.Facts.DoubleName!, above);
+        own.Charge(type, type.Facts.BytesOf(holder));
+        foreach ((object value, int field) in _fieldValues)
+        {
+            if (Assemblies.OriginOf(type.Facts.ReferenceFields[field].DeclaringType!) == Origin.Program)
+                AddField(
+                    value,
+                    _survey.Regions.Named(HolderNames.OfField(type.Facts.ReferenceFields[field], type.Facts.Type))
+                );
+            else
+                _turns.Add(value, new(Turn.Doubles, own), isMarked: false);
+        }
+    }
+
+    // A long-lived value is claimed at once, so that its fields share this turn.
+    private void AddField(object value, Region region)
+    {
+        if (_types.Of(value) is { IsLongLived: true })
+            ClaimForTurn(value, region);
+        else
+            _turns.Add(value, new(region.Turn, region), isMarked: false);
+    }
+
+    private void ClaimForTurn(object value, Region region)
+    {
+        (_region, _parent) = (region, null);
+        if (Claim(value) is not null)
+            _turns.Add(
+                value,
+                new(region.Kind == RegionKind.Double ? Turn.Doubles : region.Turn, region),
+                isMarked: true
+            );
+    }
+
+    // All values are claimed before the first is walked, so that no walk runs into another field.
+    private void WalkTurn(List<RegionStarts.Group> groups)
+    {
+        foreach ((Region region, _, ChunkedList<object?> values) in groups.Where(static group => !group.AreMarked))
+        {
+            (_region, _parent) = (region, null);
+            for (int at = 0; at < values.Count; at++)
+                values[at] = Claim(values[at]!) is null ? null : values[at];
+        }
+
+        foreach ((Region region, _, ChunkedList<object?> values) in groups)
+        {
+            _region = region;
+            for (int at = 0; at < values.Count && !HasEndedEarly; at++)
+            {
+                if (values[at] is not { } value)
+                    continue;
+
+                values[at] = null;
+                WalkFrom(value);
+            }
+        }
+    }
+
+    private void WalkFrom(object start)
+    {
+        _parent = null;
+        Enter(start, _types.Of(start)!);
+        while (_walk.Pop() is { } next)
+        {
+            _parent = _types.Of(next)!.Facts;
+            _walk.Read(next, _parent, this);
+            if (_walk.Objects < _nextSurveyAt)
+                continue;
+
+            _nextSurveyAt += ObjectsBetweenSurveys;
+            HasEndedEarly = _survey.IsOutdated;
+            if (HasEndedEarly)
+                return;
+        }
+    }
+
+    private void Enter(object value, RowType type)
+    {
+        TypeFacts facts = type.Facts;
+        _region.Charge(type, _walk.Enter(value, facts));
+        if (facts.BufferBytesOf(value) is > 0 and long bytes && !ReferenceEquals(facts.Type, _parent?.IndexArray))
+            _region.Buffers += _watched?.Classify(value, bytes) ?? new BufferSums(bytes);
+    }
+
+    // Marks a new object. Returns its type if it belongs to the present region.
+    private RowType? Claim(object value)
+    {
+        RowType? type = _types.Of(value);
+        if (type is { IsPlain: true })
+            return _walk.Mark(value) ? type : null;
+
+        var site = new Site(_region, _parent);
+        if (type is null or { Facts.Role: ObjectRole.Stop } || _rules.TryDecline(value, type.Facts, site))
+            return null;
+
+        type.IsInCache |= _turns.Current == Turn.Caches || _region.Turn == Turn.Caches;
+        return _walk.Mark(value) && !_rules.TryMove(value, type, site) ? type : null;
+    }
+
+    private sealed class FieldValues : List<(object Value, int Field)>, IReferenceVisitor
+    {
+        public void Visit(object? value, int field)
+        {
+            if (value is not null)
+                Add((value, field));
+        }
+    }
+}

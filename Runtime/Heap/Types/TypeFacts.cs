@@ -1,0 +1,115 @@
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Runtime.CompilerServices;
+
+[assembly: MetadataUpdateHandler(typeof(MemTrace.TypeFacts))]
+
+namespace MemTrace;
+
+/// <summary>All that walks know about one type. The process has one cache of these, which keeps no assembly loaded. Immutable.</summary>
+internal sealed class TypeFacts : TypeLayout
+{
+    private const int SmallestBuffer = 128;
+
+    private static readonly ConditionalWeakTable<Type, TypeFacts> s_all = [];
+
+    // The fields in which the hash tables of the .NET libraries keep integers that are no elements.
+    private static readonly string[] s_bucketFields = ["_buckets", "_countPerLock", "_hashTable"];
+
+    // Zero unless the type is a string or an array of numbers.
+    private readonly int _numberBytes;
+
+    private TypeFacts(Type type, ObjectRole role)
+        : base(type, mayCompile: role != ObjectRole.Stop)
+    {
+        (Type, Role) = (type, role);
+        EndsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
+        if (role == ObjectRole.Stop)
+            return;
+
+        Type? element = type == typeof(string) ? typeof(char) : type.GetElementType();
+        _numberBytes = element is not null && IsNumber(element) ? HeapLayout.OfField(element) : 0;
+        IndexArray = Array.Exists(ReferenceFields, IsBuckets) ? typeof(int[]) : KeyArrayOf(ReferenceFields);
+
+        // The task of a suspended method stands for that method.
+        Type written = ObjectRoles.StateMachineOf(type) ?? type;
+        Origin = Assemblies.OriginOf(written);
+        IsOfProgram = TestDoubles.IsOfProgram(written);
+        AwaitName = role == ObjectRole.Await ? HolderNames.OfAwait(written) : null;
+        ServiceName = role is ObjectRole.Service or ObjectRole.Storage ? HolderNames.OfService(type) : null;
+        DoubleName = role == ObjectRole.Delegate ? null : TestDoubles.NameOf(written);
+        Holder = role is ObjectRole.Plain or ObjectRole.Pool && !IsLeaf ? HolderClass.Of(type, ReferenceFields) : null;
+    }
+
+    public Type Type { get; }
+
+    public ObjectRole Role { get; }
+
+    /// <inheritdoc cref="ObjectRoles.EndsWatch"/>
+    public bool EndsWatch { get; }
+
+    public Origin Origin { get; }
+
+    /// <inheritdoc cref="TestDoubles.IsOfProgram"/>
+    public bool IsOfProgram { get; }
+
+    /// <summary>The type of those of its arrays that are no buffers: the buckets of a hash table, or a queue of keys.</summary>
+    public Type? IndexArray { get; }
+
+    public string? AwaitName { get; }
+
+    /// <summary>The name of its row if a container has it.</summary>
+    public string? ServiceName { get; }
+
+    /// <inheritdoc cref="TestDoubles.NameOf"/>
+    public string? DoubleName { get; }
+
+    /// <summary>Null if its fields never name a row.</summary>
+    public HolderClass? Holder { get; }
+
+    /// <summary>Why its objects cannot be read, as a sentence. Null if they can.</summary>
+    public string? Failure { get; private init; }
+
+    /// <summary>It throws if the type of a field cannot be loaded.</summary>
+    public static TypeFacts Of(Type type) => s_all.GetValue(type, static type => new(type, ObjectRoles.Of(type)));
+
+    /// <summary>Stands for a type for which <see cref="Of"/> has thrown. Walks stop at its objects.</summary>
+    public static TypeFacts Unreadable(Type type, Exception cause) =>
+        new(typeof(object), ObjectRole.Stop)
+        {
+            Failure = $"The fields of {type} cannot be read: {cause.Message.Trim()}",
+        };
+
+    /// <summary>A hot reload calls this, so that the next walk reads the fields that it has added.</summary>
+    internal static void ClearCache(Type[]? _)
+    {
+        TypeReferences.ForgetAll();
+        s_all.Clear();
+    }
+
+    /// <summary>The bytes of its content if the object is a buffer, and otherwise zero.</summary>
+    public long BufferBytesOf(object value)
+    {
+        if (_numberBytes == 0)
+            return 0;
+
+        long bytes = _numberBytes * (value is string text ? text.Length : ((Array)value).LongLength);
+        return bytes >= SmallestBuffer ? bytes : 0;
+    }
+
+    private static bool IsNumber(Type type) =>
+        type.IsPrimitive || type.IsEnum || type == typeof(decimal) || type == typeof(Half);
+
+    private static bool IsBuckets(FieldInfo field) =>
+        s_bucketFields.Contains(field.Name) && !Assemblies.IsOwn(field.DeclaringType!);
+
+    // A PriorityQueue has an array of pairs, which is no buffer in any case.
+    private static Type? KeyArrayOf(FieldInfo[] fields) =>
+        fields
+            .Where(field =>
+                HeapLayout.DefinitionOf(field.DeclaringType!) is var owner
+                && (owner == typeof(Queue<>) || owner == typeof(Stack<>))
+            )
+            .Select(field => field.FieldType)
+            .FirstOrDefault(array => array == typeof(int[]) || array == typeof(long[]));
+}

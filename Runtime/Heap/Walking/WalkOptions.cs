@@ -1,0 +1,16 @@
+namespace MemTrace;
+
+/// <summary>What bounds a <see cref="HeapWalker"/>.</summary>
+internal sealed record WalkOptions
+{
+    public static WalkOptions Exact { get; } = new();
+
+    /// <summary>Null for a walk that is exact, and never gives up.</summary>
+    public ReadingBudget? Budget { get; init; }
+
+    /// <summary>Ends the walk of a list that grows faster than it is read.</summary>
+    public int MaxObjects { get; init; } = 1 << 27;
+
+    /// <summary>Replaces <see cref="object.GetType"/> in tests. On .NET 11, that can throw.</summary>
+    public Func<object, Type>? ReadType { get; init; }
+}
