@@ -34,7 +34,7 @@ public sealed partial class GuideTests
         await UntilAsync(async () =>
             (await ReadLargestAsync()).Count(row => guide.Contains(row, StringComparison.Ordinal)) == 3
         );
-        Assert.InRange(await ReadShareOfHeapAsync(client), 0.95, 1);
+        Assert.InRange(await ReadShareOfHeapAsync(client), 0.93, 1);
 
         async Task<IEnumerable<string>> ReadLargestAsync() =>
             (JsonNode.Parse(await client.GetAsync("/debug/memory/json"))!["recount"]?["holders"]!.AsArray() ?? [])

@@ -19,7 +19,7 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
         trace.LastRecount is { } recount
             ? RecountSummary.Of(
                 recount,
-                _samples.FirstOrDefault(sample => sample.Holders is not null),
+                _samples.FirstOrDefault(sample => sample.Holders is [_, ..]),
                 recount.IsIncomplete ? trace.FindIncompleteReason() : null
             )
             : null;

@@ -38,7 +38,7 @@ internal sealed record MemorySample(
     long UsedBytes,
     MemoryTraceStatistics Trace,
     NodeSizes Nodes,
-    [property: JsonIgnore] RecountedHolder[]? Holders
+    [property: JsonIgnore] (string Name, long Bytes)[]? Holders
 )
 {
     // The history must stay small. A holder that was not among so many is taken to have been empty.
@@ -51,7 +51,7 @@ internal sealed record MemorySample(
             pressure.UsedBytes,
             root.GetStatistics(),
             NodeSizes.Of(root),
-            root.LastRecount?.Holders.Take(MaxHolders).ToArray()
+            root.LastRecount?.Holders.Take(MaxHolders).Select(holder => (holder.Name, holder.Bytes)).ToArray()
         );
 }
 

@@ -258,9 +258,11 @@ const figure = (name, value, note, style = "") =>
 
 /** @type {(recount: Recount) => Element[]} */
 function recountFigures({ holders, heldBytes, liveHeap }) {
-    const [grown] = holders.filter(({ growthBytes }) => isWorthShowing(growthBytes, heldBytes)).sort((a, b) => b.growthBytes - a.growthBytes);
+    const [grown] = holders
+        .filter(({ growthBytes }) => isWorthShowing(growthBytes, heldBytes + (liveHeap?.outsideBytes ?? 0)))
+        .sort((a, b) => b.growthBytes - a.growthBytes);
     return [
-        grown ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name) : figure("Growing most", "None", "by 1% of the total"),
+        grown ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name) : figure("Growing most", "None", "by 1% of the heap"),
         liveHeap
             ? figure("Unseen", percent(liveHeap.outsideBytes, liveHeap.bytes), "of the live heap", liveHeap.isNoticeable ? "High" : "")
             : figure("Unseen", "Unknown", "before a full collection"),
@@ -439,7 +441,7 @@ function recountItem({ name, bytes, growthBytes, types }, fullBytes) {
         {},
         row(name, element("span", {}, growth, size(bytes))),
         segmentedBar(shares, fullBytes),
-        small(content.join(", ")),
+        element("small", { class: "types" }, ...content.map((text) => element("span", {}, text))),
     );
 }
 

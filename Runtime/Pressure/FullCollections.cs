@@ -18,7 +18,7 @@ internal sealed class FullCollections(bool areAllowed, Func<long> clock)
     public static long LastEnded => Last.Index;
 
     /// <summary>The bytes that this collection has left.</summary>
-    public static long SurvivingBytes => Last.PromotedBytes;
+    public static long SurvivingBytes => SurvivingBytesOf(Last);
 
     public bool AreAllowed => areAllowed;
 
@@ -32,9 +32,15 @@ internal sealed class FullCollections(bool areAllowed, Func<long> clock)
         {
             GCMemoryInfo background = GC.GetGCMemoryInfo(GCKind.Background);
             GCMemoryInfo blocking = GC.GetGCMemoryInfo(GCKind.FullBlocking);
-            return background.Index > blocking.Index ? background : blocking;
+            return background.Index > blocking.Index && HeapUsage.HasEnded(background) ? background : blocking;
         }
     }
+
+    /// <summary>Beside a writer, a background collection can report more promoted bytes than the heap has.</summary>
+    public static long SurvivingBytesOf(GCMemoryInfo collection) =>
+        collection.Concurrent
+            ? Math.Min(collection.PromotedBytes, HeapUsage.LeftBy(collection))
+            : collection.PromotedBytes;
 
     /// <summary>Starts a collection that <see cref="TryRequest"/> has granted.</summary>
     /// <param name="returnsMemory">

@@ -20,9 +20,16 @@ internal static class HeapUsage
             s_lastSeen = seen = new Collection(last.Index, allocated);
 
         // The collector does not tell what was allocated before it ran, so this counts from the first reading after it.
-        long atLeast = last.HeapSizeBytes - last.FragmentedBytes + (allocated - seen.AllocatedBytes);
+        long atLeast = LeftBy(last) + (allocated - seen.AllocatedBytes);
         return Math.Max(GC.GetTotalMemory(forceFullCollection: false), atLeast);
     }
+
+    /// <summary>The bytes of the objects that a collection of any kind has left, with the garbage of older generations.</summary>
+    public static long LeftBy(GCMemoryInfo collection) =>
+        Math.Max(0, collection.HeapSizeBytes - collection.FragmentedBytes);
+
+    /// <summary>Just as a background collection begins, the collector can give its number without its figures.</summary>
+    public static bool HasEnded(GCMemoryInfo collection) => collection.HeapSizeBytes > 0;
 
     private sealed record Collection(long Index, long AllocatedBytes);
 }

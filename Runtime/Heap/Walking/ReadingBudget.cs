@@ -30,7 +30,7 @@ internal sealed class ReadingBudget
         _lastReadBytes = lastReadBytes;
 
         // Only a full collection tells the live bytes. The heap does not grow to four times those without another.
-        _liveBytes = Math.Clamp(FullCollections.SurvivingBytes, LeftBy(last) / 4, LeftBy(last));
+        _liveBytes = Math.Clamp(FullCollections.SurvivingBytes, HeapUsage.LeftBy(last) / 4, HeapUsage.LeftBy(last));
     }
 
     /// <summary>How many objects may be marked by identity.</summary>
@@ -61,17 +61,16 @@ internal sealed class ReadingBudget
             : "The reading gave up, because it needed more than a tenth of the live heap.";
     }
 
-    private static long LeftBy(GCMemoryInfo collection) =>
-        Math.Max(0, collection.HeapSizeBytes - collection.FragmentedBytes);
-
     private void NoteCollection()
     {
         _collections = GC.CollectionCount(0);
         GCMemoryInfo last = GC.GetGCMemoryInfo();
+        if (!HeapUsage.HasEnded(last))
+            return;
 
         // Old garbage that a full collection frees must not make up for growth.
         if (last.Generation == GC.MaxGeneration)
-            _baseBytes = Math.Min(_baseBytes, LeftBy(last) - _growthBytes);
-        _growthBytes = Math.Max(0, LeftBy(last) - _baseBytes);
+            _baseBytes = Math.Min(_baseBytes, HeapUsage.LeftBy(last) - _growthBytes);
+        _growthBytes = Math.Max(0, HeapUsage.LeftBy(last) - _baseBytes);
     }
 }

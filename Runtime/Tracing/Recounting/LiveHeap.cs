@@ -11,12 +11,12 @@ internal sealed record LiveHeap(long Collection, long Bytes, long OutsideBytes)
     /// <param name="collection">The last full collection before the later reading began.</param>
     /// <param name="earlier">The reading before that one.</param>
     /// <param name="later">That reading.</param>
-    public static LiveHeap? Pair(GCMemoryInfo collection, HeldMemory earlier, HeldMemory later) =>
-        collection.Index == (earlier.LiveHeap?.Collection ?? 0)
-            ? earlier.LiveHeap
-            : new(
-                collection.Index,
-                collection.PromotedBytes,
-                Math.Max(0, collection.PromotedBytes - Math.Max(earlier.Bytes, later.Bytes))
-            );
+    public static LiveHeap? Pair(GCMemoryInfo collection, HeldMemory earlier, HeldMemory later)
+    {
+        if (collection.Index == (earlier.LiveHeap?.Collection ?? 0))
+            return earlier.LiveHeap;
+
+        long live = FullCollections.SurvivingBytesOf(collection);
+        return new(collection.Index, live, Math.Max(0, live - Math.Max(earlier.Bytes, later.Bytes)));
+    }
 }
