@@ -9,6 +9,7 @@ Dictionary<string, Action> tables = new()
     ["watch"] = WatchTable.Print,
     ["walk"] = WalkTable.Print,
     ["recount"] = WalkTable.PrintRecounts,
+    ["rows"] = WalkTable.PrintRowCosts,
     [OnRequest] = WalkTable.PrintHuge,
 };
 if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)

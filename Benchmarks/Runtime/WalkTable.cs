@@ -30,14 +30,29 @@ internal static class WalkTable
         );
     }
 
-    /// <summary>The same collections in a field of a service, and of an annotated cache that a container has.</summary>
+    /// <summary>A reading of <c>WatchAll</c>, with the same collections in a field of a service, and of an annotated cache.</summary>
     public static void PrintRecounts()
     {
         PrintHeader(Entries);
         foreach ((string name, Func<int, object> create) in s_quiet)
-            PrintRow(name, () => new Service(create(Entries)), RunRecount, Rounds.Count);
+            PrintRow(name, () => new Service(create(Entries)), RunWatchAll, Rounds.Count);
         foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
-            PrintRow($"{name} in a cache", () => new List<Cache> { new(create(Entries)) }, RunRecount, Rounds.Count);
+            PrintRow($"{name} in a cache", () => new List<Cache> { new(create(Entries)) }, RunWatchAll, Rounds.Count);
+        foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
+            PrintRow($"{name}, beside full collections", () => new Service(create(Entries)), RunBesideCollections, Rounds.Count);
+    }
+
+    /// <summary>What rows and their types cost at most. A watch walks the same objects, and has neither.</summary>
+    public static void PrintRowCosts()
+    {
+        Console.WriteLine($"| {Entries * ObjectsPerEntry:N0} objects | `WatchAll` ÷ `Watch` |");
+        Console.WriteLine("|---|---:|");
+        foreach ((string name, Func<int, object> create) in s_quiet)
+        {
+            var service = new Service(create(Entries));
+            double[] ratios = [.. Enumerable.Range(0, Rounds.Count).Select(_ => RunWatchAll(service).Reading / RunWatch(service).Reading)];
+            Console.WriteLine($"| {name} | {ratios.Ratio(ratio => ratio)} |");
+        }
     }
 
     /// <summary>Takes about 5 GB of memory.</summary>
@@ -52,7 +67,7 @@ internal static class WalkTable
     private static void PrintHeader(int entries)
     {
         Console.WriteLine(
-            $"| {entries * ObjectsPerEntry:N0} objects | Heap, MiB | Bytes read ÷ heap | Incomplete | Reading, ms | Time ÷ a full collection | Scratch ÷ bytes read |"
+            $"| {entries * ObjectsPerEntry:N0} objects | Heap, MiB | Bytes read ÷ heap | Incomplete | Reading, ms | Time ÷ a full collection | Scratch ÷ heap |"
         );
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
     }
@@ -66,54 +81,76 @@ internal static class WalkTable
         Console.WriteLine(
             $"| {name} | {heap >> 20:N0} | {all.Min(round => round.Bytes) / (double)heap:P1} to {all.Max(round => round.Bytes) / (double)heap:P1} "
                 + $"| {all.Count(round => round.IsIncomplete)} of {rounds} | {all.Median(round => round.Reading.TotalMilliseconds):N0} "
-                + $"| {all.Ratio(round => round.Reading / round.Collection)} | {all.Max(round => (double)round.ScratchBytes / round.Bytes):P1} |"
+                + $"| {all.Ratio(round => round.Reading / round.Collection)} | {all.Max(round => (double)round.ScratchBytes / heap):P1} |"
         );
     }
 
-    private static Round RunRecount(object service)
+    private static Round RunWatchAll(object service) => ReadAll(service, Time(GC.Collect));
+
+    private static Round RunBesideCollections(object service)
     {
         TimeSpan collecting = Time(GC.Collect);
-        (long allocated, long start) = (GC.GetAllocatedBytesForCurrentThread(), Stopwatch.GetTimestamp());
-        MemoryRecount recount = new MemoryTrace("root").Recount(service);
-        TimeSpan reading = Stopwatch.GetElapsedTime(start);
-        allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
-
-        // Only the bytes that have the field's name count.
-        long named = recount.Holders.Single(holder => holder.Name is "Service.Items" or "Cache.Items").Bytes;
-        return new Round(collecting, reading, named, recount.IsIncomplete, allocated);
+        return Beside(CollectOften, () => ReadAll(service, collecting));
     }
 
-    // A new tree has no tables from an earlier reading, so all scratch memory is counted.
     private static Round RunWatch(object collection)
     {
         TimeSpan collecting = Time(GC.Collect);
-        using var stop = new CancellationTokenSource();
-        Task writer = collection is ConcurrentDictionary<int, Item> shared
-            ? Task.Run(() => Overwrite(shared, stop.Token))
-            : Task.CompletedTask;
+        return collection is ConcurrentDictionary<int, Item> shared ? Beside(stop => Overwrite(shared, stop), Run) : Run();
 
+        Round Run() => Read(root => root.Watch(root, _ => collection), root => root.TotalBytes, collecting);
+    }
+
+    // Only the bytes that have the field's name count.
+    private static Round ReadAll(object service, TimeSpan collecting) =>
+        Read(
+            root => root.WatchAll(service),
+            root => root.LastRecount!.Holders.Where(row => row.Name is "Service.Items" or "Cache.Items").Sum(row => row.Bytes),
+            collecting
+        );
+
+    // A new tree has no tables from an earlier reading, so all scratch memory is counted.
+    private static Round Read(Func<MemoryTrace, IDisposable> register, Func<MemoryTrace, long> readBytes, TimeSpan collecting)
+    {
         var root = new MemoryTrace("root");
         int thread = Environment.CurrentManagedThreadId;
         var hasMeasured = new TaskCompletionSource();
-        using IDisposable watch = root.Watch(root, _ => ReadField());
-        long allocated = GC.GetAllocatedBytesForCurrentThread();
-        TimeSpan reading = Time(root.Measure);
-        allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
-        var round = new Round(collecting, reading, root.TotalBytes, root.GetStatistics().IsIncomplete, allocated);
-        hasMeasured.SetResult();
-        stop.Cancel();
-        writer.Wait();
-        return round;
 
         // The tree's timer must not walk beside this thread.
-        object? ReadField()
+        using IDisposable brake = root.Child("brake").Watch(root, _ => Environment.CurrentManagedThreadId == thread ? null : Wait(hasMeasured.Task));
+        Round round;
+        using (register(root))
         {
-            if (Environment.CurrentManagedThreadId == thread)
-                return collection;
+            long allocated = GC.GetAllocatedBytesForCurrentThread();
+            TimeSpan reading = Time(root.Measure);
+            allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
+            round = new Round(collecting, reading, readBytes(root), root.Snapshot().IsIncomplete, allocated);
+        }
 
-            hasMeasured.Task.Wait();
+        hasMeasured.SetResult();
+        return round;
+
+        static object? Wait(Task task)
+        {
+            task.Wait();
             return null;
         }
+    }
+
+    private static Round Beside(Action<CancellationToken> disturb, Func<Round> run)
+    {
+        using var stop = new CancellationTokenSource();
+        Task other = Task.Run(() => disturb(stop.Token));
+        Round round = run();
+        stop.Cancel();
+        other.Wait();
+        return round;
+    }
+
+    private static void CollectOften(CancellationToken stop)
+    {
+        while (!stop.WaitHandle.WaitOne(millisecondsTimeout: 100))
+            GC.Collect();
     }
 
     private static void Overwrite(ConcurrentDictionary<int, Item> items, CancellationToken stop)

@@ -70,11 +70,13 @@ public sealed class RecountAgreementTests
             "Cache._pages 7 Byte[]; Shard._log 6 Byte[]; Server._workers 5 Byte[]; Server._names 4 String; Server._pinned 3 Byte[]; await in Server.Send 2 Byte[]",
             recounted
         );
+
+        // An object is in one row of a recount. The report has a joint row for what two fields share.
         Assert.Equal(
             recounted.Split("; "),
             report
                 .Rows.Where(row => row.Bytes > 1_500_000)
-                .Select(row => $"{row.Name} {row.Bytes / 1_000_000} {row.Types[0].Name.Split('.')[^1]}")
+                .Select(row => $"{row.Name.Split(" + ")[0]} {row.Bytes / 1_000_000} {row.Types[0].Name.Split('.')[^1]}")
         );
     }
 }
