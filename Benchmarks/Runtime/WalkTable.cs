@@ -39,7 +39,12 @@ internal static class WalkTable
         foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
             PrintRow($"{name} in a cache", () => new List<Cache> { new(create(Entries)) }, RunWatchAll, Rounds.Count);
         foreach ((string name, Func<int, object> create) in s_quiet.Take(2))
-            PrintRow($"{name}, beside full collections", () => new Service(create(Entries)), RunBesideCollections, Rounds.Count);
+            PrintRow(
+                $"{name}, beside full collections",
+                () => new Service(create(Entries)),
+                RunBesideCollections,
+                Rounds.Count
+            );
     }
 
     /// <summary>What rows and their types cost at most. A watch walks the same objects, and has neither.</summary>
@@ -50,7 +55,12 @@ internal static class WalkTable
         foreach ((string name, Func<int, object> create) in s_quiet)
         {
             var service = new Service(create(Entries));
-            double[] ratios = [.. Enumerable.Range(0, Rounds.Count).Select(_ => RunWatchAll(service).Reading / RunWatch(service).Reading)];
+            double[] ratios =
+            [
+                .. Enumerable
+                    .Range(0, Rounds.Count)
+                    .Select(_ => RunWatchAll(service).Reading / RunWatch(service).Reading),
+            ];
             Console.WriteLine($"| {name} | {ratios.Ratio(ratio => ratio)} |");
         }
     }
@@ -96,7 +106,9 @@ internal static class WalkTable
     private static Round RunWatch(object collection)
     {
         TimeSpan collecting = Time(GC.Collect);
-        return collection is ConcurrentDictionary<int, Item> shared ? Beside(stop => Overwrite(shared, stop), Run) : Run();
+        return collection is ConcurrentDictionary<int, Item> shared
+            ? Beside(stop => Overwrite(shared, stop), Run)
+            : Run();
 
         Round Run() => Read(root => root.Watch(root, _ => collection), root => root.TotalBytes, collecting);
     }
@@ -105,19 +117,26 @@ internal static class WalkTable
     private static Round ReadAll(object service, TimeSpan collecting) =>
         Read(
             root => root.WatchAll(service),
-            root => root.LastRecount!.Holders.Where(row => row.Name is "Service.Items" or "Cache.Items").Sum(row => row.Bytes),
+            root =>
+                root.LastRecount!.Holders.Where(row => row.Name is "Service.Items" or "Cache.Items")
+                    .Sum(row => row.Bytes),
             collecting
         );
 
     // A new tree has no tables from an earlier reading, so all scratch memory is counted.
-    private static Round Read(Func<MemoryTrace, IDisposable> register, Func<MemoryTrace, long> readBytes, TimeSpan collecting)
+    private static Round Read(
+        Func<MemoryTrace, IDisposable> register,
+        Func<MemoryTrace, long> readBytes,
+        TimeSpan collecting
+    )
     {
         var root = new MemoryTrace("root");
         int thread = Environment.CurrentManagedThreadId;
         var hasMeasured = new TaskCompletionSource();
 
         // The tree's timer must not walk beside this thread.
-        using IDisposable brake = root.Child("brake").Watch(root, _ => Environment.CurrentManagedThreadId == thread ? null : Wait(hasMeasured.Task));
+        using IDisposable brake = root.Child("brake")
+            .Watch(root, _ => Environment.CurrentManagedThreadId == thread ? null : Wait(hasMeasured.Task));
         Round round;
         using (register(root))
         {
