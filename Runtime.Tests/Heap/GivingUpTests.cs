@@ -110,6 +110,23 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive(items);
     }
 
+    [Theory]
+    [InlineData("methods that await each other")]
+    [InlineData("methods that await one task")]
+    [InlineData("list with payloads")]
+    [InlineData("random graph")]
+    public void QuietProgram_IsReadWhole_WhateverItsShape(string shape)
+    {
+        object root = LargeShapes.All[shape](LongTests.AreEnabled ? 1_000_000 : 200_000);
+        GC.Collect();
+        Register(root, watchesAll: true);
+
+        Root.Measure();
+
+        Assert.Null(Root.FindIncompleteReason());
+        Assert.Equal(new MemoryTrace("exact").Recount(root).HeldBytes, Root.TotalBytes);
+    }
+
     [Fact, LongTest]
     public async Task ProgramThatFitsItsHeap_StillFitsBesideReadings() =>
         Assert.Equal(

@@ -25,10 +25,8 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
     /// <summary>Whether an object that has just been marked has left the region, to wait for its own turn.</summary>
     public bool TryMove(object value, RowType type, Site site)
     {
-        if (
-            !survey.EntersEntryCaches
-            && type.Facts.Role is ObjectRole.EntryCache or ObjectRole.PayloadTable or ObjectRole.Copy
-        )
+        bool isEntryCachePart = type.Facts.Role is ObjectRole.EntryCache or ObjectRole.PayloadTable or ObjectRole.Copy;
+        if (isEntryCachePart && !survey.EntersEntryCaches)
         {
             // A copy has only what its cache has dropped, also if no root has that cache.
             if (value is CachedEntries copy)

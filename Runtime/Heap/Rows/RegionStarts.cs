@@ -4,6 +4,7 @@ namespace MemTrace;
 internal sealed class RegionStarts
 {
     private readonly Dictionary<(Region, bool), Group> _byRegion = [];
+    private readonly Stack<ChunkedList<object?>> _idleLists = [];
 
     /// <summary>In the order of their first objects.</summary>
     public List<Group> Groups { get; } = [];
@@ -13,14 +14,28 @@ internal sealed class RegionStarts
     /// <param name="isMarked">False lets an earlier turn still get it.</param>
     public void Add(object value, Region region, bool isMarked)
     {
-        if (!_byRegion.TryGetValue((region, isMarked), out Group? group))
+        if (!_byRegion.TryGetValue((region, isMarked), out Group group))
         {
-            _byRegion.Add((region, isMarked), group = new Group(region, isMarked, []));
+            group = new Group(region, isMarked, _idleLists.TryPop(out ChunkedList<object?>? idle) ? idle : []);
+            _byRegion.Add((region, isMarked), group);
             Groups.Add(group);
         }
 
         group.Objects.Add(value);
     }
 
-    public sealed record Group(Region Region, bool AreMarked, ChunkedList<object?> Objects);
+    /// <summary>Keeps the lists for reuse. In a chain of methods that await each other, each one has a turn of its own.</summary>
+    public void Clear()
+    {
+        foreach ((Region region, bool areMarked, ChunkedList<object?> objects) in Groups)
+        {
+            _byRegion.Remove((region, areMarked));
+            objects.Clear();
+            _idleLists.Push(objects);
+        }
+
+        Groups.Clear();
+    }
+
+    public readonly record struct Group(Region Region, bool AreMarked, ChunkedList<object?> Objects);
 }

@@ -166,10 +166,10 @@ internal sealed class RowPass : IReferenceVisitor
     // All values are claimed before the first is walked, so that no walk runs into another field.
     private void WalkTurn(List<RegionStarts.Group> groups)
     {
-        foreach ((Region region, _, ChunkedList<object?> values) in groups.Where(static group => !group.AreMarked))
+        foreach ((Region region, bool areMarked, ChunkedList<object?> values) in groups)
         {
             (_region, _parent) = (region, null);
-            for (int at = 0; at < values.Count; at++)
+            for (int at = 0; at < values.Count && !areMarked; at++)
                 values[at] = Claim(values[at]!) is null ? null : values[at];
         }
 

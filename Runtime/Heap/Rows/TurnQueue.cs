@@ -3,7 +3,8 @@ namespace MemTrace;
 /// <summary>The objects from which a recount has yet to walk, by turn. Not thread-safe.</summary>
 internal sealed class TurnQueue
 {
-    private readonly RegionStarts?[] _turns = new RegionStarts?[(int)Turn.Doubles + 1];
+    private readonly RegionStarts[] _turns = Array.ConvertAll(Enum.GetValues<Turn>(), static _ => new RegionStarts());
+    private RegionStarts _taken = new();
 
     /// <summary>The turn that was taken last.</summary>
     public Turn Current { get; private set; }
@@ -16,19 +17,20 @@ internal sealed class TurnQueue
 
     /// <inheritdoc cref="RegionStarts.Add"/>
     public void Add(object value, Placement place, bool isMarked) =>
-        (_turns[(int)place.Turn] ??= new()).Add(value, place.Region, isMarked);
+        _turns[(int)place.Turn].Add(value, place.Region, isMarked);
 
-    /// <summary>Removes all objects of the earliest turn that has any.</summary>
+    /// <summary>Removes all objects of the earliest turn that has any. The result is valid until the next call.</summary>
     public RegionStarts? Take()
     {
-        int turn = Array.FindIndex(_turns, static starts => starts is not null);
+        int turn = Array.FindIndex(_turns, static starts => starts.Groups.Count > 0);
         if (turn < 0)
             return null;
 
-        (RegionStarts? taken, _turns[turn]) = (_turns[turn], null);
+        _taken.Clear();
+        (_taken, _turns[turn]) = (_turns[turn], _taken);
         Current = (Turn)turn;
         Latest = Current > Latest ? Current : Latest;
-        return taken;
+        return _taken;
     }
 }
 
