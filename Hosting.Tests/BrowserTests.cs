@@ -218,7 +218,7 @@ public sealed class BrowserTests : HostTest
         page.PageError += (_, error) => _errors.Enqueue(error.Message);
         page.Console += (_, line) => _errors.Enqueue(line.Message.Text);
         await page.GoToAsync($"{Http.BaseAddress}debug/memory");
-        await ShowsAsync(page, "#tree", Root.Name);
+        await ShowsAsync(page, "#title", Root.Name);
         return page;
     }
 }

@@ -156,6 +156,15 @@ public sealed class GivingUpTests : MeasuringTest
         Assert.EndsWith(Note, Record.Exception(() => Root.Recount([value]).ThrowIfOvercounted())?.Message);
     }
 
+    [Fact]
+    public void FieldWhoseOwnTypeCannotBeRead_IsSkippedToo()
+    {
+        Root.EnsureTree().WalkOptions = new() { ReadType = _ => throw new NotSupportedException() };
+        Watch("a", Block());
+
+        Assert.Equal((0, false), (Measure("a")[0], Root.Snapshot().IsIncomplete));
+    }
+
     // The collections leave no garbage that could make up for later growth.
     private static object?[] Pages(int count)
     {
