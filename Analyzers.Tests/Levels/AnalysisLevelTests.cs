@@ -43,6 +43,7 @@ public sealed class AnalysisLevelTests
     [InlineData("", "MT5001")]
     [InlineData("0.8", "MT5001")]
     [InlineData("0.9", "MT5002")]
+    [InlineData("1.0", "MT5002")]
     [InlineData("latest", "MT5002")]
     [InlineData("Latest", "MT5002")]
     public async Task Limit_IsAWarningFromLevel09(string level, string rule) =>
@@ -51,7 +52,7 @@ public sealed class AnalysisLevelTests
     [Theory]
     [InlineData("0.7")]
     [InlineData("0.9.0")]
-    [InlineData("1.0")]
+    [InlineData("1")]
     [InlineData("preview")]
     public async Task OtherValue_IsMT4003_AndGivesTheDefaultLevel(string level)
     {
@@ -59,7 +60,7 @@ public sealed class AnalysisLevelTests
 
         Assert.Equal(["MT4003", "MT5001"], findings.Select(finding => finding.Id));
         Assert.Equal(
-            $"The option 'MemTraceAnalysisLevel' has the invalid value '{level}'. Set it to '0.8', '0.9' or 'latest'.",
+            $"The option 'MemTraceAnalysisLevel' has the invalid value '{level}'. Set it to '0.8', '0.9', '1.0' or 'latest'.",
             findings[0].GetMessage(CultureInfo.InvariantCulture)
         );
     }

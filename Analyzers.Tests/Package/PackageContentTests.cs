@@ -25,6 +25,7 @@ public sealed class PackageContentTests(Consumers consumers)
             "buildTransitive/UncheckedProjects.targets",
             "buildTransitive/levels/0.8.globalconfig",
             "buildTransitive/levels/0.9.globalconfig",
+            "buildTransitive/levels/1.0.globalconfig",
             "buildTransitive/pools/Pools.globalconfig",
             "buildTransitive/pools/PoolsEnforced.globalconfig",
             "buildTransitive/presets/All.globalconfig",

@@ -39,7 +39,7 @@ public sealed class InstalledGateTests(InstalledTool tool)
 
         await EnforceAsync(0, "Late", "--no-restore", "-p:MemTraceAnalysisLevel=0.8");
         Assert.Contains(
-            "Checked at analysis level 0.8. Level 0.9 has more checks: try it with -p MemTraceAnalysisLevel=0.9.",
+            "Checked at analysis level 0.8. Level 1.0 has more checks: try it with -p MemTraceAnalysisLevel=1.0.",
             await tool.MemTraceAsync(0, "check", "Late", "--no-restore", "-p", "MemTraceAnalysisLevel=0.8")
         );
 

@@ -14,23 +14,24 @@ internal sealed record AnalysisLevel(string Name)
     /// <summary>The level of a project that names none.</summary>
     public static readonly AnalysisLevel Default = new("0.8");
 
+    private static readonly AnalysisLevel s_level09 = Default with
+    {
+        Name = "0.9",
+        WarnsOfLateCounts = true,
+        WarnsOfLimits = true,
+        ShortensPaths = true,
+        FollowsCopiesInDelegates = true,
+        WarnsOfEncodings = true,
+    };
+
+    private static readonly AnalysisLevel s_level10 = s_level09 with { Name = "1.0" };
+
     /// <summary>Oldest first.</summary>
-    public static readonly ImmutableArray<AnalysisLevel> All =
-    [
-        Default,
-        new("0.9")
-        {
-            WarnsOfLateCounts = true,
-            WarnsOfLimits = true,
-            ShortensPaths = true,
-            FollowsCopiesInDelegates = true,
-            WarnsOfEncodings = true,
-        },
-    ];
+    public static readonly ImmutableArray<AnalysisLevel> All = [Default, s_level09, s_level10];
 
     public static AnalysisLevel Latest => All[^1];
 
-    /// <summary>For a message: <c>'0.8', '0.9' or 'latest'</c>.</summary>
+    /// <summary>For a message: <c>'0.8', '0.9', '1.0' or 'latest'</c>.</summary>
     public static string ValidNames => $"{string.Join(", ", All.Select(level => $"'{level.Name}'"))} or '{LatestName}'";
 
     /// <summary>MT1006 is a warning. It also shows a copy that waits in an owned collection, and a cached value that waits at an <c>await</c>.</summary>
