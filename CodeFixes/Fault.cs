@@ -8,6 +8,7 @@ using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using MemTrace.CodeFixes.StoredAmounts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -17,6 +18,7 @@ namespace MemTrace.CodeFixes;
 internal sealed class Fault
 {
     private MemoryCalls? _calls;
+    private Lazy<StoredAmount?>? _storedAmount;
 
     private Fault(AnalyzedDocument source, Diagnostic diagnostic, SyntaxNode node, SyntaxNode? acquisition, CancellationToken cancellationToken)
     {
@@ -48,6 +50,9 @@ internal sealed class Fault
 
     /// <summary>The calls around the acquisition that report or release the copy.</summary>
     public MemoryCalls Calls => _calls ??= new MemoryCalls(this);
+
+    /// <summary>The reported number, if it is stored for other code to subtract. Otherwise null.</summary>
+    public StoredAmount? StoredAmount => (_storedAmount ??= new(() => StoredAmount.Of(this))).Value;
 
     /// <summary>The outermost expression that stands for the new copy. Null if no expression makes it.</summary>
     public ExpressionSyntax? Value => Acquisition is ExpressionSyntax made ? ValueOf.Outermost(made, Source.Model, Source.Contracts, CancellationToken) : null;
@@ -145,7 +150,7 @@ internal sealed class Fault
     public Fault In(SyntaxNode place) => new(Source, Diagnostic, Node, place, CancellationToken) { Traces = Traces };
 
     /// <summary>The same finding with another choice of trace.</summary>
-    public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls };
+    public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls, _storedAmount = _storedAmount };
 
     /// <summary>The node at a location of this document; null for another file's.</summary>
     public SyntaxNode? NodeAt(Location location)

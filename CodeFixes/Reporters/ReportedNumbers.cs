@@ -17,8 +17,13 @@ internal static class ReportedNumbers
 
     /// <summary>Whether a reported number is returned or stored instead of released. Other code may release it.</summary>
     public static bool LeaveMember(Fault fault) =>
-        !fault.Calls.Releases.Any(release => release.IsAmount)
-        && fault.Calls.Reports.Any(report => report.IsAmount && IsKept(fault, report));
+        fault.Calls.Reports.Any(report =>
+            report.IsAmount
+            && (
+                fault.StoredAmount is not null
+                || (!fault.Calls.Releases.Any(release => release.IsAmount) && IsKept(fault, report))
+            )
+        );
 
     private static bool IsKept(Fault fault, MemoryCall report) =>
         Bodies

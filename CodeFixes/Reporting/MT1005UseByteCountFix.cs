@@ -9,6 +9,7 @@ using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
+using MemTrace.CodeFixes.StoredAmounts;
 
 namespace MemTrace.CodeFixes.Reporting;
 
@@ -16,15 +17,20 @@ namespace MemTrace.CodeFixes.Reporting;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT1005UseByteCountFix)), Shared]
 public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
 {
-    private protected override IEnumerable<FixProposal> Propose(Fault fault)
-    {
+    private const string CopyKey = "MemTrace.MT1005.Copy";
+
+    private protected override IEnumerable<FixProposal> Propose(Fault fault) =>
         // This finding points at the change of size, not at an amount.
-        if (fault.Subject == SubjectKind.Resized)
-            yield break;
+        fault.Subject == SubjectKind.Resized ? []
+        : fault is { HasReleaseHalf: true, StoredAmount: { } amount } ? new StoredAmountFix(fault, amount).Proposals(CopyKey)
+        : InMember(fault);
+
+    private static IEnumerable<FixProposal> InMember(Fault fault)
+    {
         // An amount that keeps a total as well, `trace.Add(Interlocked.Add(ref _total, bytes))`, cannot just be replaced.
         if (fault.Node.DescendantNodesAndSelf().Any(node => node is ArgumentSyntax { RefKindKeyword.Text: "ref" } or AssignmentExpressionSyntax { Parent: not ExpressionStatementSyntax and not LambdaExpressionSyntax }))
             yield break;
-        yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", "MemTrace.MT1005.Copy", WholeReport.ByCopy(fault)) { MayNeedRelease = true };
+        yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", CopyKey, WholeReport.ByCopy(fault)) { MayNeedRelease = true };
         var allowsBytes = WholeReport.AllowsBytes(fault);
         if (allowsBytes)
             yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));

@@ -4,7 +4,6 @@ using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Counting;
@@ -16,7 +15,7 @@ namespace MemTrace.CodeFixes.Counting;
 /// <param name="Adds">False for a subtraction.</param>
 internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, ExpressionSyntax Amount, bool Adds)
 {
-    /// <summary>The factor that has the sign of a product, as in <c>-2 * text.Length</c>. <see cref="Adds"/> includes that sign.</summary>
+    /// <inheritdoc cref="NumberUpdate.Minus"/>
     public PrefixUnaryExpressionSyntax? Minus { get; private init; }
 
     /// <summary>The amount without any sign.</summary>
@@ -70,7 +69,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
         edit.Replace(
             Amount,
             Minus is not null ? "-" + Expressions.AsOperand(amount)
-                : Amount.Parent is PrefixUnaryExpressionSyntax ? Expressions.AsOperand(amount)
+                : Amount.Parent is PrefixUnaryExpressionSyntax or BinaryExpressionSyntax ? Expressions.AsOperand(amount)
                 : amount
         );
 
@@ -99,60 +98,38 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
                 .OfType<InvocationExpressionSyntax>()
             where Of(fault, call) is null
             from amount in call.ArgumentList.Arguments
-            select Signed(update.Account, call, amount.Expression, update.Adds);
+            select From(update.Account, call, NumberUpdate.Signed(call.Expression, update.Adds, amount.Expression));
     }
 
-    private static AccountUpdate Signed(Account account, ExpressionSyntax node, ExpressionSyntax amount, bool adds) =>
-        amount is PrefixUnaryExpressionSyntax { OperatorToken.Text: "-", Operand: var negated }
-            ? new(account, node, (negated as ParenthesizedExpressionSyntax)?.Expression ?? negated, !adds)
-        : NegatedFactor(amount) is { } minus ? new(account, node, amount, !adds) { Minus = minus }
-        : new(account, node, amount, adds);
-
-    private static PrefixUnaryExpressionSyntax? NegatedFactor(ExpressionSyntax product) =>
-        product switch
-        {
-            PrefixUnaryExpressionSyntax { OperatorToken.Text: "-" } minus => minus,
-            BinaryExpressionSyntax { OperatorToken.Text: "*" } factors => NegatedFactor(factors.Left)
-                ?? NegatedFactor(factors.Right),
-            _ => null,
-        };
+    private static AccountUpdate From(Account account, ExpressionSyntax node, NumberUpdate update) =>
+        new(account, node, update.Amount!, update.Adds) { Minus = update.Minus };
 
     private static AccountUpdate? Of(Fault fault, SyntaxNode node) =>
-        node switch
-        {
-            AssignmentExpressionSyntax { OperatorToken.Text: "+=" or "-=" } update => OfCounter(
-                fault,
-                update.Left,
-                interlocked: null
-            )
-                is { } counter
-                ? new(counter, update, update.Right, update.IsKind(SyntaxKind.AddAssignmentExpression))
-                : null,
-            InvocationExpressionSyntax call when fault.SymbolOf(call) is IMethodSymbol method => method
-                is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) }
-                ? OfInterlocked(fault, call)
-                : OfTrace(fault, call),
-            _ => null,
-        };
+        OfCounter(fault, node) ?? (node is InvocationExpressionSyntax call ? OfTrace(fault, call) : null);
 
-    private static AccountUpdate? OfInterlocked(Fault fault, InvocationExpressionSyntax call)
+    private static AccountUpdate? OfCounter(Fault fault, SyntaxNode node)
     {
         if (
-            call
-                is not {
-                    Expression: MemberAccessExpressionSyntax method,
-                    ArgumentList.Arguments: [var target, var amount]
-                }
-            || OfCounter(fault, target.Expression, method.Expression.ToString()) is not { } counter
+            NumberUpdate.Of(node) is not { IsExact: true, Amount: not null } update
+            || fault.SymbolOf(update.Target) is not { } counter
+            || !Accounts.IsCounter(fault, counter)
         )
             return null;
-        return Signed(counter, call, amount.Expression, adds: true);
-    }
 
-    private static CounterAccount? OfCounter(Fault fault, ExpressionSyntax target, string? interlocked) =>
-        fault.SymbolOf(target) is { } symbol && Accounts.IsCounter(fault, symbol)
-            ? new(Accounts.NameOfCounter(target.ToString()), target.ToString(), interlocked)
-            : null;
+        var call = node as InvocationExpressionSyntax;
+        var interlocked = (call?.Expression as MemberAccessExpressionSyntax)?.Expression.ToString();
+        var isOtherMethod =
+            call is not null
+            && (interlocked is null || fault.SymbolOf(call)?.ContainingType.Name != nameof(Interlocked));
+        var target = update.Target.ToString();
+        return isOtherMethod
+            ? null
+            : From(
+                new CounterAccount(Accounts.NameOfCounter(target), target, interlocked),
+                (ExpressionSyntax)node,
+                update
+            );
+    }
 
     private static AccountUpdate? OfTrace(Fault fault, InvocationExpressionSyntax code) =>
         AmountCall.At(fault, code) is { Method: { Adds: true } or { Releases: true } } call

@@ -21,24 +21,22 @@ internal static class RunningTotal
         var increases = Expressions
             .UsesOf(fault, total!)
             .Where(Expressions.IsWritten)
-            .Select(use => use.Parent)
             .Where(write => !IsDecrease(write))
             .ToList();
         return increases.Count > 0 && increases.TrueForAll(IsForOtherField);
 
-        bool IsForOtherField(SyntaxNode? write) =>
-            write is AssignmentExpressionSyntax { OperatorToken.Text: "+=" } addition
+        bool IsForOtherField(ExpressionSyntax write) =>
+            NumberUpdate.At(write) is { IsExact: true, Amount: { } added }
             && fault.Changes.FindAll(change =>
                 change.Inserts
-                && Bodies.Around(change.Node) == Bodies.Around(addition)
-                && ElementSize.From(fault, change, addition.Right) is not null
+                && Bodies.Around(change.Node) == Bodies.Around(write)
+                && ElementSize.From(fault, change, added) is not null
             )
                 is [_, ..] measured
             && !measured.Exists(change => SymbolFacts.Same(change.Store, store));
     }
 
-    private static bool IsDecrease(SyntaxNode? write) =>
-        write
-            is AssignmentExpressionSyntax
-                and ({ OperatorToken.Text: "-=" } or { Right: LiteralExpressionSyntax { Token.Value: 0 or 0L } });
+    private static bool IsDecrease(ExpressionSyntax write) =>
+        NumberUpdate.At(write) is { Adds: false }
+        || write.Parent is AssignmentExpressionSyntax { Right: LiteralExpressionSyntax { Token.Value: 0 or 0L } };
 }

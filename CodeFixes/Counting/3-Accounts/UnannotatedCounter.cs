@@ -38,19 +38,9 @@ internal static class UnannotatedCounter
 
     private static bool AddsSize(Fault fault, ExpressionSyntax write, CollectionChange insertion) =>
         Bodies.Around(write) == Bodies.Around(insertion.Node)
-        && AddedAt(fault, write) is { } amount
+        && NumberUpdate.At(write) is { Adds: true, Amount: { } amount }
         && ElementSize.From(fault, insertion, amount) is not null
         && ReadsLength(fault, amount);
-
-    private static ExpressionSyntax? AddedAt(Fault fault, ExpressionSyntax write) =>
-        write.Parent switch
-        {
-            AssignmentExpressionSyntax { OperatorToken.Text: "+=" } addition => addition.Right,
-            ArgumentSyntax { Parent: ArgumentListSyntax { Arguments: [_, var amount], Parent: ExpressionSyntax call } }
-                when fault.SymbolOf(call)
-                    is { Name: nameof(Interlocked.Add), ContainingType.Name: nameof(Interlocked) } => amount.Expression,
-            _ => null,
-        };
 
     /// <summary>Whether an amount measures a buffer or a string: itself, through locals, or in the members that it calls.</summary>
     private static bool ReadsLength(Fault fault, ExpressionSyntax amount)

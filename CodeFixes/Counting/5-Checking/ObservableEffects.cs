@@ -181,6 +181,9 @@ internal sealed class ObservableEffects(
     private string TextOf(SyntaxNode code) =>
         code switch
         {
+            // The compiler's own steps of 'await foreach' and 'await using' have the whole statement as their syntax.
+            CommonForEachStatementSyntax loop => $"await foreach (… in {PartOf(loop.Expression)})",
+            UsingStatementSyntax scope => $"await using ({PartOf(scope.Declaration ?? (SyntaxNode)scope.Expression!)})",
             AssignmentExpressionSyntax { OperatorToken.Text: "=" or "??=" } store =>
                 $"{PartOf(store.Left)} = {PartOf(store.Right)}",
             ArgumentListSyntax list =>

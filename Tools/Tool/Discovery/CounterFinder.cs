@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Counting;
+using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
@@ -76,14 +77,14 @@ internal static class NewCounts
                 owner,
                 NameOf(TargetOf(call))
             ),
-            IInvocationOperation { TargetMethod.Name: nameof(Interlocked.Add), Arguments: [var counter, _] } =>
-                InCounter(counter.Value),
-            ICompoundAssignmentOperation update => InCounter(update.Target),
+            not null when NumberUpdate.Of(code.Syntax) is { } update => InCounter(
+                code.SemanticModel!.GetSymbolInfo(update.Target).Symbol
+            ),
             _ => null,
         };
 
-        Count? InCounter(IOperation target) =>
-            target is IMemberReferenceOperation { Member: var counter } && contracts.For(counter).Counts
+        Count? InCounter(ISymbol? counter) =>
+            counter is IFieldSymbol or IPropertySymbol && contracts.For(counter).Counts
                 ? new(
                     owner,
                     $"'{counter.ContainingType.Name}.{counter.Name}'",

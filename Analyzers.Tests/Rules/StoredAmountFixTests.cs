@@ -1,0 +1,145 @@
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Rules;
+
+/// <summary>A partial amount travels with its copy, and other code subtracts it. Each test runs the fixed class.</summary>
+public sealed class StoredAmountFixTests
+{
+    private const string Report = "trace.Report(committed);";
+    private const string WholeSize = "committed.TotalBytes";
+
+    private static readonly string s_record = new ApplyQueueSource("local", "record", "inline").Text;
+
+    public static TheoryData<string, string, string> Shapes =>
+        [.. LongTests.Sample(ApplyQueueSource.All).Select(shape => (shape.Origin, shape.Carrier, shape.Subtraction))];
+
+    public static TheoryData<string> Carriers => [.. ApplyQueueSource.Carriers.Keys];
+
+    [Theory, MemberData(nameof(Shapes))]
+    public async Task AmountInSight_BecomesAReportOfTheCopy(string origin, string carrier, string subtraction)
+    {
+        var text = await RepairAsync(new ApplyQueueSource(origin, carrier, subtraction).Text);
+
+        Assert.Contains(Report, text);
+        Assert.DoesNotContain("Subtract", text);
+    }
+
+    [Theory, MemberData(nameof(Carriers))]
+    public async Task SubtractionInAnotherFile_GetsTheWholeSize(string carrier)
+    {
+        var source = new ApplyQueueSource("local", carrier, "inline").Text;
+        var split = source.LastIndexOf("    public ", StringComparison.Ordinal);
+
+        var text = await RepairAsync(
+            source[..split] + "}",
+            "public sealed partial class ApplyQueue\n{\n" + source[split..]
+        );
+
+        Assert.Contains(WholeSize, text);
+    }
+
+    [Theory]
+    [InlineData("trace.Subtract(work.Bytes);", "Action<long> release = trace.Subtract;\nrelease(work.Bytes);")]
+    [InlineData("trace.Subtract(work.Bytes);", "trace.Subtract(Math.Max(0, work.Bytes));")]
+    [InlineData(
+        "trace.Subtract(work.Bytes);",
+        "Release(work.Bytes);",
+        "public void Release(long bytes) => trace.Subtract(bytes);"
+    )]
+    [InlineData(
+        "trace.Subtract(work.Bytes);",
+        "Release(work.Bytes);\ntrace.Add(8);\nRelease(8);",
+        "private void Release(long bytes) => trace.Subtract(bytes);"
+    )]
+    [InlineData("private sealed record", "public sealed record", "public Work Peek() => _waiting.Peek();")]
+    [InlineData("trace.Add(bytes);", "if (!trace.TryAdd(bytes))\n{\ncommitted.Dispose();\nreturn;\n}")]
+    public async Task AmountThatMustStayANumber_GetsTheWholeSize(string old, string code, string member = "") =>
+        Assert.Contains(WholeSize, await RepairAsync(With(member).Replace(old, code)));
+
+    [Theory]
+    [InlineData("trace.Add(bytes);", "if (bytes > 0)\n    trace.Add(bytes);")]
+    [InlineData(
+        "trace.Add(bytes);",
+        "trace.Add(bytes);\nDangling += bytes;",
+        "public long Dangling { get; private set; }"
+    )]
+    [InlineData(
+        "trace.Subtract(work.Bytes);",
+        "trace.Subtract(work.Bytes);\nLast = $\"{work.Bytes}\";",
+        "public string Last = \"\";"
+    )]
+    [InlineData(
+        "trace.Subtract(work.Bytes);",
+        "var (_, size) = work;\nlong total = 0;\ntotal += size;\ntrace.Subtract(total);"
+    )]
+    [InlineData(
+        "private sealed record Work(CachedEntries Entries, long Bytes);",
+        "private sealed class Work(CachedEntries entries, long bytes)\n{\npublic CachedEntries Entries => entries;\npublic long Bytes { get; } = bytes;\n}"
+    )]
+    public async Task OtherUsesOfTheAmount_KeepTheirValue(string old, string code, string member = "")
+    {
+        var text = await RepairAsync(With(member).Replace(old, code));
+
+        Assert.Contains(Report, text);
+        Assert.DoesNotContain(WholeSize, text);
+    }
+
+    [Fact]
+    public async Task TwoProducers_AreBothRepaired()
+    {
+        const string Second = """
+            public void Retry(long first, long end)
+                {
+                    var again = cache.CopyRange(first, end);
+                    var work = new Work(again, again.DanglingBytes);
+                    trace.Add(work.Bytes);
+                    _waiting.Enqueue(work);
+                }
+            """;
+
+        Assert.DoesNotContain("DanglingBytes", await RepairAsync(With(Second)));
+    }
+
+    [Fact]
+    public async Task WholeSize_ThatAStatisticWouldShow_NeedsAReview()
+    {
+        var source = With("public long Dangling { get; private set; }")
+            .Replace("trace.Add(bytes);", "trace.Add(bytes);\nDangling += bytes;")
+            .Replace("Subtract(work.Bytes)", "Subtract(Math.Max(0, work.Bytes))");
+        var workspace = await CreateAsync(source);
+
+        Assert.False(await workspace.FormatAsync("MT1003"));
+        var actions = await workspace.ActionsAsync(
+            (await workspace.FindingsAsync()).Single(finding => finding.Id == "MT1003")
+        );
+        Assert.Equal("Store the whole size of 'committed'", Assert.Single(actions).Title);
+    }
+
+    private static string With(string member) =>
+        s_record.Replace("    public int Applied", $"    {member}\n\n    public int Applied");
+
+    private static async Task<FixWorkspace> CreateAsync(params string[] files)
+    {
+        var workspace = await FixWorkspace.CreateAsync(files);
+        workspace.Set("MemTraceAnalysisLevel", "latest");
+        return workspace;
+    }
+
+    /// <summary>Returns the first file, once a run has shown that its count was wrong and is now right.</summary>
+    private static async Task<string> RepairAsync(params string[] files)
+    {
+        var workspace = await CreateAsync(files);
+        Assert.NotNull(await ApplyQueueRun.FaultAsync(await workspace.LoadAsync()));
+
+        await workspace.FormatAllAsync();
+
+        var text = await workspace.TextAsync();
+        TestContext.Current.TestOutputHelper!.WriteLine(text);
+        Assert.Empty(await workspace.ProblemsAsync());
+        Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
+            finding.Severity >= DiagnosticSeverity.Warning
+        );
+        Assert.Null(await ApplyQueueRun.FaultAsync(await workspace.LoadAsync()));
+        return text;
+    }
+}

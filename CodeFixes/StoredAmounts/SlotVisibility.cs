@@ -1,0 +1,89 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Checking;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace MemTrace.CodeFixes.StoredAmounts;
+
+/// <summary>Tells whether code outside of some files can read or write a <see cref="NumberSlots">slot</see>.</summary>
+internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, CancellationToken cancellationToken)
+{
+    private readonly Compilation _project = files[0].Model.Compilation;
+
+    private List<ISymbol> Members =>
+        field ??= [
+            .. from file in files
+            from declaration in file.Root.DescendantNodes().OfType<TypeDeclarationSyntax>()
+            from member in (
+                (INamedTypeSymbol)file.Model.GetDeclaredSymbol(declaration, cancellationToken)!
+            ).GetMembers()
+            where member is not ITypeSymbol
+            select member,
+        ];
+
+    public bool IsShared(ISymbol slot) =>
+        slot switch
+        {
+            ILocalSymbol => false,
+            IParameterSymbol => IsShared(slot.ContainingSymbol),
+            { ContainingType.IsTupleType: true } => LeavesFiles(slot.ContainingType),
+            _ when !slot.Locations.All(place => IsOwn(place.SourceTree)) => true,
+
+            // A public member of a task is out of reach while only these files have such tasks.
+            _ => IsCallable(slot)
+                && (slot.IsStatic || !IsCreatedHere(slot.ContainingType) || LeavesFiles(slot.ContainingType)),
+        };
+
+    private static bool Contains(ITypeSymbol whole, INamedTypeSymbol part) =>
+        whole switch
+        {
+            IArrayTypeSymbol array => Contains(array.ElementType, part),
+            INamedTypeSymbol named => (
+                part.IsTupleType
+                    ? SymbolEqualityComparer.Default.Equals(named.TupleUnderlyingType ?? named, part)
+                    : SymbolFacts.Same(named, part)
+            ) || named.TypeArguments.Any(argument => Contains(argument, part)),
+            _ => false,
+        };
+
+    private static IEnumerable<ITypeSymbol> SignatureOf(ISymbol member) =>
+        member switch
+        {
+            IMethodSymbol method => [method.ReturnType, .. method.Parameters.Select(parameter => parameter.Type)],
+            IEventSymbol notification => [notification.Type],
+            _ => [member.HeldType()],
+        };
+
+    private bool LeavesFiles(INamedTypeSymbol type) =>
+        (!type.IsTupleType && IsNamedElsewhere(type))
+        || Members.Exists(member =>
+            !SymbolFacts.Same(member.ContainingType, type)
+            && SignatureOf(member).Any(part => Contains(part, type))
+            && IsCallable(member)
+        );
+
+    private bool IsCallable(ISymbol member) =>
+        member.IsVisibleOutside()
+        || BaseMembers.Of(member).Any()
+        || IsNamedElsewhere(
+            member is IMethodSymbol { MethodKind: MethodKind.Constructor } ? member.ContainingType : member
+        );
+
+    private bool IsCreatedHere(INamedTypeSymbol type) =>
+        files.Any(file =>
+            file.Root.DescendantNodes()
+                .OfType<BaseObjectCreationExpressionSyntax>()
+                .Any(creation => SymbolFacts.Same(file.Model.GetTypeInfo(creation, cancellationToken).Type, type))
+        );
+
+    private bool IsNamedElsewhere(ISymbol symbol) =>
+        (
+            from tree in _project.SyntaxTrees
+            where !IsOwn(tree)
+            from name in tree.GetRoot(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>()
+            where name.Identifier.ValueText == symbol.Name
+            select _project.GetSemanticModel(tree).GetSymbolInfo(name, cancellationToken).Symbol
+        ).Any(named => SymbolFacts.Same((named as IMethodSymbol)?.ReducedFrom ?? named, symbol));
+
+    private bool IsOwn(SyntaxTree? tree) => files.Any(file => file.Root.SyntaxTree == tree);
+}
