@@ -55,6 +55,9 @@ internal sealed record AnalysisLevel(string Name)
         : LatestName.Equals(name, StringComparison.OrdinalIgnoreCase) ? Latest
         : All.FirstOrDefault(level => level.Name == name);
 
+    /// <summary><c>memtrace init</c> gives a cache with a limit an active line, whatever it stores. Otherwise that line is a comment.</summary>
+    public bool AnnotatesLimitedCaches => All.IndexOf(this) >= All.IndexOf(s_level10);
+
     /// <summary>The level for code that is analyzed together. No project then gets a warning that its own level lacks.</summary>
     public static AnalysisLevel OldestOf(IEnumerable<AnalysisLevel> levels) =>
         All.Intersect(levels).FirstOrDefault() ?? Default;

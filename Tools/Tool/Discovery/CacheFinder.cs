@@ -72,7 +72,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
             from output in Output.AllOf(method)
             let values = _judge.ValuesOf(output)
             let returnsAnotherCache = code.Shapes.Of(output.Type).Layers.Any(part => part.DerivesFrom(type))
-            where values[0].Payload != Payload.None && !returnsAnotherCache
+            where !returnsAnotherCache && (values[0].Payload != Payload.None || payloads.HasAny(values[0].Type))
             from field in reads.Behind(output).OrderByDescending(field => signs.Of(type, field)?.Strength).Take(1)
             where !Rents(output, reads) && !IsFactory(output, field)
             select _judge.Judge(output, field, values)
@@ -115,7 +115,8 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
                 Name: not nameof(ToString),
             }
         && method.ExplicitInterfaceImplementations.All(code.Shapes.HasSource)
-        && !Vocabulary.Removal.IsIn(method.Name);
+        && !Vocabulary.Removal.IsIn(method.Name)
+        && !Vocabulary.Hashes.IsIn(method.Name);
 
     /// <summary>It always makes a new object, in a class that only has a cache, and that cache has no buffers for the object to wrap.</summary>
     private bool IsFactory(Output output, ISymbol field)

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
 
@@ -11,11 +12,29 @@ internal static class CacheSearch
     private const int MaxImplementations = 4;
 
     /// <summary>Each proposal once, the sure ones first.</summary>
-    public static List<Proposal> Run(SolutionCode code)
+    /// <param name="code">The solution.</param>
+    /// <param name="hasOlderGate">The lines that only a limit justifies are then comments, so that an upgrade fails no build.</param>
+    public static List<Proposal> Run(SolutionCode code, bool hasOlderGate)
+    {
+        var all = Find(code, trustsLimits: true);
+        if (!hasOlderGate)
+            return all;
+
+        const string Doubt = "It may add warnings. Enable it, and run 'memtrace check --write-baseline'.";
+        var comments = all.Select(proposal => proposal with { Doubt = proposal.Doubt ?? Doubt });
+        return
+        [
+            .. Find(code, trustsLimits: false).Where(proposal => proposal.IsSure).Concat(comments).DistinctBy(KeyOf),
+        ];
+    }
+
+    private static (MemoryAttributeKind, ISymbol) KeyOf(Proposal proposal) => (proposal.Kind, proposal.Target);
+
+    private static List<Proposal> Find(SolutionCode code, bool trustsLimits)
     {
         var payloads = new Payloads(code);
-        var counters = new CounterFinder(code, payloads).Find().ToList();
-        var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure));
+        var counters = new CounterFinder(code, payloads, trustsLimits).Find().ToList();
+        var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure), trustsLimits);
         var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
         var sure = lenders.FindAll(lender => lender.IsSure);
         return
@@ -28,7 +47,7 @@ internal static class CacheSearch
                 .Select(proposal => AtBaseMember(proposal, code))
                 .Where(proposal => code.ProjectOf(proposal.Member) is not null)
                 .OrderBy(proposal => !proposal.IsSure)
-                .DistinctBy(proposal => (proposal.Kind, proposal.Target)),
+                .DistinctBy(KeyOf),
         ];
     }
 

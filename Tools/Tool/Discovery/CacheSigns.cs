@@ -23,15 +23,20 @@ internal sealed record CacheSign(SignStrength Strength, string Text)
 
     /// <summary>It says that the values are large, whatever their type shows.</summary>
     public bool ImpliesBulk { get; init; }
+
+    /// <summary>The class has the name and the limit of a cache, so its values may be strings, deep objects or of an open type.</summary>
+    public bool AcceptsAnyPayload { get; init; }
 }
 
 /// <summary>Tells a cache from any other class with a collection: by a name, by eviction, by loading on a miss, or by a counter.</summary>
-internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> counters)
+/// <remarks>Without <c>trustsLimits</c>, no <see cref="LimitOf">limit</see> is found.</remarks>
+internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> counters, bool trustsLimits)
 {
     /// <summary>A collection with more serves the whole program. Its line would make each of those tables a cache.</summary>
     private const int MaxInstantiations = 4;
 
     private readonly Dictionary<ISymbol, CacheSign?> _ofClass = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, ISymbol?> _limited = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _fillsOnMiss = new(SymbolEqualityComparer.Default);
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
@@ -64,6 +69,21 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> count
     /// <summary>Why a collection of the class seems to be a cache. Null if nothing says so.</summary>
     public CacheSign? Of(INamedTypeSymbol type, ISymbol field) =>
         OfClass(type) ?? OfField(field) ?? OfLookup(field) ?? OfUsers(type);
+
+    /// <summary>
+    /// A clause that says how the class counts or limits its entries, if it or that collection is also named like a cache. Otherwise null.
+    /// Such a class is a cache whatever it stores.
+    /// </summary>
+    public string? LimitOf(INamedTypeSymbol type, ISymbol field)
+    {
+        var sign = OfClass(type);
+        if (!trustsLimits || (sign?.Strength != SignStrength.Strong && OfField(field) is null))
+            return null;
+        return sign is { IsBounded: true } ? sign.Text
+            : _limited.GetOrCompute(type, _ => new EntryLimits(code).In(type)) is { } limited
+                ? $"limits '{limited.Name}'"
+            : null;
+    }
 
     public bool IsBoundedCache(INamedTypeSymbol type) =>
         OfClass(type) is { Strength: SignStrength.Strong, IsBounded: true };

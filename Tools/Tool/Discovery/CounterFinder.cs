@@ -17,7 +17,8 @@ internal sealed record Counter(Proposal Proposal, bool CountsEntries)
 }
 
 /// <summary>Finds the numbers that rise by sizes, and fall by them or are reset with their collection. One that only rises is a statistic.</summary>
-internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
+/// <remarks>With <c>trustsLimits</c>, a cache that counts may keep its payload at any depth.</remarks>
+internal sealed class CounterFinder(SolutionCode code, Payloads payloads, bool trustsLimits)
 {
     public IEnumerable<Counter> Find()
     {
@@ -122,6 +123,11 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
             { Parts: [] } => ValueShape.ArgumentsOf(collection),
             _ => shape.Parts.Select(part => part.Type),
         };
-        return elements.Select(payloads.In).DefaultIfEmpty().Max();
+        return elements.Select(PayloadOf).DefaultIfEmpty().Max();
+
+        Payload PayloadOf(ITypeSymbol element) =>
+            payloads.In(element) is var payload && payload == Payload.None && trustsLimits && payloads.HasAny(element)
+                ? Payload.Possible
+                : payload;
     }
 }

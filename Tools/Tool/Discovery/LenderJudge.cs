@@ -7,7 +7,8 @@ namespace MemTrace.Tool.Discovery;
 /// <summary>Decides whether an output that comes from a collection gets a line, a comment or nothing.</summary>
 /// <remarks>
 /// A line needs three things. The value is data with a buffer. The member looks it up by a key, or enumerates the values. And the
-/// class shows a <see cref="CacheSigns">sign</see> of being a cache, without which it may be any table.
+/// class shows a <see cref="CacheSigns">sign</see> of being a cache, without which it may be any table. A cache with a name and a
+/// <see cref="CacheSigns.LimitOf">limit</see> needs no buffer.
 /// </remarks>
 internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSigns signs)
 {
@@ -40,8 +41,9 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
     /// <summary>Null if the evidence is too weak even for a comment.</summary>
     public Lender? Judge(Output output, ISymbol field, List<CachedValue> values)
     {
+        values = AsStored(values, field);
         var (owner, value) = (output.Method.ContainingType, values[0]);
-        var sign = signs.Of(owner, field);
+        var sign = SignOf(output, field, value);
         var objection = ObjectionTo(values, owner, sign);
         var doubts = new List<string>();
         if (sign is null)
@@ -53,7 +55,7 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
         if (!output.HasKey && !enumeratesCachedData)
             doubts.Add("It takes no key. Enable it if the values stay in the cache.");
         var forComment = sign?.Strength == SignStrength.Strong ? Payload.Possible : Payload.Indirect;
-        if (doubts.Count > 1 || value.Payload < forComment)
+        if (doubts.Count > 1 || (sign is not { AcceptsAnyPayload: true } && value.Payload < forComment))
             return null;
 
         var reason =
@@ -64,6 +66,29 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
         };
     }
 
+    /// <summary>A buffer in the result is no payload of a collection that can have none.</summary>
+    private List<CachedValue> AsStored(List<CachedValue> values, ISymbol field) =>
+        AccessSlot.TypeOf(field) is { } storage
+        && values[0].Payload >= Payload.Indirect
+        && payloads.LacksBuffers(storage)
+            ? [payloads.Of(ReadThrough.ValueOf(code, storage)?.Type ?? storage) with { Type = values[0].Type }]
+            : values;
+
+    /// <summary>A limit is asked for only where the other signs are too weak for such a value.</summary>
+    private CacheSign? SignOf(Output output, ISymbol field, CachedValue value)
+    {
+        var owner = output.Method.ContainingType;
+        var sign = signs.Of(owner, field);
+        var needsLimit = output.HasKey && !IsBulk(value, owner, sign) && payloads.HasAny(value.Type);
+        return needsLimit && signs.LimitOf(owner, field) is { } limit
+            ? sign! with
+            {
+                Text = limit,
+                AcceptsAnyPayload = true,
+            }
+            : sign;
+    }
+
     /// <summary>Why a line would mostly be about other things than data. Null if it would not.</summary>
     private string? ObjectionTo(List<CachedValue> values, INamedTypeSymbol owner, CacheSign? sign)
     {
@@ -71,7 +96,7 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
         var largest = values.FindAll(value => value.Payload == values[0].Payload || IsBulk(value, owner, sign));
         if (largest.Count < values.Count - largest.Count)
             return $"That is true of only {largest.Count} of its {values.Count} value types. Prefer a line for the member that returns those.";
-        if (!largest.Exists(payloads.IsFollowed))
+        if (sign is not { AcceptsAnyPayload: true } && !largest.Exists(payloads.IsFollowed))
             return "MemTrace sees no buffer in it, so this line would follow nothing. Annotate the member that returns the bytes.";
         return largest.TrueForAll(value => payloads.IsService(value.Type))
             ? "That object looks like a service. Enable it if it is mostly data."
@@ -79,9 +104,12 @@ internal sealed class LenderJudge(SolutionCode code, Payloads payloads, CacheSig
     }
 
     private bool IsBulk(CachedValue value, INamedTypeSymbol owner, CacheSign? sign) =>
-        sign is { ImpliesBulk: true }
-            ? value.Payload >= Payload.Indirect || HasOpenSize(value.Type)
-            : value.Payload >= (signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer);
+        sign switch
+        {
+            { AcceptsAnyPayload: true } => payloads.HasAny(value.Type),
+            { ImpliesBulk: true } => value.Payload >= Payload.Indirect || HasOpenSize(value.Type),
+            _ => value.Payload >= (signs.IsBoundedCache(owner) ? Payload.Indirect : Payload.Buffer),
+        };
 
     /// <summary>A cache without buffers still takes much memory if its objects lead to buffers, or if it is bounded and has values of any size.</summary>
     private bool IsNextBest(Output output, CachedValue value) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
@@ -30,6 +31,7 @@ internal sealed class Payloads(SolutionCode code)
     private const int MaxCollaborators = 3;
 
     private readonly Dictionary<(ValueShape, int), ISymbol?> _buffers = [];
+    private readonly Dictionary<ValueShape, bool> _hasAny = [];
 
     public Payload In(ITypeSymbol type) => Of(type).Payload;
 
@@ -49,6 +51,23 @@ internal sealed class Payloads(SolutionCode code)
         return !hidesPixels && new PayloadTypes(code.Shapes).In(shape, new()).Any();
     }
 
+    /// <summary>Whether the type is known to have no buffer, however deep. A member that reads it then makes its buffers itself.</summary>
+    public bool LacksBuffers(ITypeSymbol storage) =>
+        In(storage) < Payload.Indirect
+        && code.Shapes.Of(storage) is { Kind: ShapeKind.Container } shape
+        && !((ShapeKind[])[ShapeKind.Bytes, ShapeKind.Any, ShapeKind.Library, ShapeKind.Delegate]).Any(kind =>
+            code.Shapes.Has(shape, kind)
+        )
+        && !ContentsOf(storage).Any(part => part.Type.IsAbstract);
+
+    /// <summary>Whether a value leads to a buffer, a string or an open type, however deep. Hashes are no payload.</summary>
+    public bool HasAny(ITypeSymbol value) =>
+        _hasAny.GetOrCompute(code.Shapes.Of(value), _ =>
+            Graphs
+                .Closure(ContentsOf(value), part => IsHash(part) ? [] : PartsOf(part))
+                .Exists(part => part.Kind is ShapeKind.Bytes or ShapeKind.Text or ShapeKind.Any && !IsHash(part))
+        );
+
     /// <summary>Whether each object with payload in the value does work, as a connection does, so that its buffers are only tools.</summary>
     public bool IsService(ITypeSymbol value) =>
         ContentsOf(value).Where(part => Of(part).Payload >= Payload.Indirect).ToList() is [_, ..] parts
@@ -63,6 +82,7 @@ internal sealed class Payloads(SolutionCode code)
     private (Payload Payload, ISymbol? Evidence) Of(ValueShape value) =>
         value switch
         {
+            _ when IsHash(value) => default,
             _ when (BufferIn(value, depth: 1) ?? BufferInContentOf(value)) is { } buffer => (Payload.Buffer, buffer),
             { Kind: ShapeKind.Bytes, Type.Name: nameof(FileStream) } => default,
             { Kind: ShapeKind.Bytes, Type: IArrayTypeSymbol or { Name: nameof(Stream) } } => (
@@ -79,7 +99,7 @@ internal sealed class Payloads(SolutionCode code)
     private ISymbol? BufferIn(ValueShape value, int depth) => _buffers.GetOrCompute((value, depth), _ => IsBuffer(value)
             || IsPicture(value)
                 ? value.Type
-            : depth > 0 ? BufferIn(value, depth - 1) ?? BufferInside(value.Type, depth - 1)
+            : depth > 0 && !IsHash(value) ? BufferIn(value, depth - 1) ?? BufferInside(value.Type, depth - 1)
             : null);
 
     private ISymbol? BufferInside(ITypeSymbol type, int depth)
@@ -101,6 +121,12 @@ internal sealed class Payloads(SolutionCode code)
             where buffer is not null
             select buffer is ITypeSymbol ? outer : buffer
         ).MaxBy(member => Vocabulary.Content.IsIn(member.Name) || Vocabulary.Value.IsIn(member.Name));
+
+    private IEnumerable<ValueShape> PartsOf(ValueShape value) =>
+        from form in value.Kind == ShapeKind.Object ? value.SelfAndSubtypes : [value]
+        from member in DataOf(form.Type.OriginalDefinition)
+        from part in ContentsOf(AccessSlot.TypeOf(member)!)
+        select part;
 
     /// <summary>The kinds of objects that it keeps to itself. A record exposes its parts.</summary>
     private IEnumerable<ValueShape> CollaboratorsOf(ValueShape value) =>
@@ -131,6 +157,8 @@ internal sealed class Payloads(SolutionCode code)
             is { Kind: ShapeKind.Bytes }
                 or { Type: IArrayTypeSymbol { ElementType: ITypeParameterSymbol } }
         && Vocabulary.Content.IsIn(member.Name);
+
+    private static bool IsHash(ValueShape value) => Vocabulary.Hashes.IsIn(value.Type.Name);
 
     /// <summary>A graphics library keeps the pixels behind a handle, so no member shows them.</summary>
     private static bool IsPicture(ValueShape value) =>

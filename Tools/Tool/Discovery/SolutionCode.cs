@@ -71,6 +71,9 @@ internal sealed class SolutionCode
     /// <summary>The node must be in one of the <see cref="Files"/>.</summary>
     public SemanticModel ModelOf(SyntaxNode node) => _files[node.SyntaxTree];
 
+    /// <summary>Null for a node that is no operation, or not in the searched code.</summary>
+    public IOperation? OperationOf(SyntaxNode node) => _files.GetValueOrDefault(node.SyntaxTree)?.GetOperation(node);
+
     /// <summary>The method itself, and those that override or implement it.</summary>
     public IEnumerable<IMethodSymbol> ImplementationsOf(IMethodSymbol method) =>
         Shapes
@@ -95,8 +98,7 @@ internal sealed class SolutionCode
         _bodies.GetOrCompute(method.OriginalDefinition, definition =>
             [
                 .. from source in definition.DeclaringSyntaxReferences
-                let body = _files.GetValueOrDefault(source.SyntaxTree)?.GetOperation(source.GetSyntax())
-                from operation in body.DescendantsAndSelf()
+                from operation in OperationOf(source.GetSyntax()).DescendantsAndSelf()
                 select operation,
             ]
         );

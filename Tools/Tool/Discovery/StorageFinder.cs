@@ -17,13 +17,19 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
             .SelectMany(SolutionCode.FieldsOf)
             .Where(field => isCache || IsVisibleIn(type, field.Symbol));
         var isCollection = code.Shapes.Of(type).Parts.Length > 0;
+        var constants = new ConstantTables(code, type);
         return from field in isCollection ? fields.Append((Symbol: type, Type: type)) : fields
             where
                 signs.Of(type, field.Symbol) is null
                     ? IsTableOfBuffers(field.Type)
                     : CanStore(field.Type)
+                        || IsLimitedStorage(type, field.Symbol, field.Type)
                         || IsOwnStorage(type, field.Type)
                         || IsBackend(type, field.Symbol, field.Type)
+            where
+                !Vocabulary.Hashes.IsIn(field.Symbol.Name)
+                && !Vocabulary.Hashes.IsIn(type.Name)
+                && !constants.Contains(field.Symbol)
             select field.Symbol.OriginalDefinition;
     }
 
@@ -46,6 +52,12 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
             { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || ValueShape.ArgumentsOf(type).Any(),
             _ => false,
         };
+
+    /// <summary>An abstract node looks stateless, although its subclasses have the data.</summary>
+    private bool IsLimitedStorage(INamedTypeSymbol cache, ISymbol field, ITypeSymbol type) =>
+        ReadThrough.ValueOf(code, type) is { } value
+        && payloads.HasAny(value.Type)
+        && signs.LimitOf(cache, field) is not null;
 
     /// <summary>A bounded cache may keep its values in one slab, or in a table class that shows no sign itself.</summary>
     private bool IsOwnStorage(INamedTypeSymbol cache, ITypeSymbol type) =>

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -25,6 +26,30 @@ internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IR
         };
 
     public IEnumerable<ISymbol> Behind(Output output) => AllOriginsOf(output).Select(StorageAt).OfType<ISymbol>();
+
+    public bool IsStorage(IOperation value) => StorageAt(value) is not null;
+
+    /// <summary>Whether the value is a collection, one of its elements, or a part of one.</summary>
+    public bool IsFromStorage(IOperation value) => AllOriginsOf([value]).Any(IsStorage);
+
+    /// <summary>The receiver and the arguments of a call, without those that it is known only to read.</summary>
+    public IEnumerable<IOperation> OperandsThatMayChange(IInvocationOperation call)
+    {
+        if (CopyIn(call) is var (_, destination))
+            return [destination];
+        var method = call.TargetMethod;
+
+        // Apart from collections, a member of .NET that changes an operand returns at most a count or a flag.
+        var onlyReads = method.KnownOperation() is { } operation
+            ? !operation.MayChange
+            : method.IsLibrary() && ResultTypes.Of(method) is { } result && !ResultTypes.IsPlainValue(result);
+        var byReference = call
+            .Arguments.Where(argument => argument.Parameter?.RefKind == RefKind.Ref)
+            .Select(argument => argument.Value);
+        return onlyReads ? byReference
+            : Vocabulary.Writing.IsIn(method.Name) && method.IsLibrary() ? new[] { call.Instance }.OfType<IOperation>()
+            : InputsOf(call.Arguments).Append(call.Instance).OfType<IOperation>();
+    }
 
     /// <summary>Whether the value can be one that was removed from a collection.</summary>
     public bool MayRemove(Output output) =>

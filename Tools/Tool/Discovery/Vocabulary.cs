@@ -29,7 +29,14 @@ internal sealed partial class Vocabulary(string alternatives)
     public static Vocabulary Release { get; } = new("release|un ?pin|unfix|unref|dec ref|decrement|return|dispose");
 
     /// <summary>Members that have a few bytes at most.</summary>
-    public static Vocabulary Identifier { get; } = new("hash|id|key|digest|sha|checksum|signature|salt|path|name");
+    public static Vocabulary Identifier { get; } =
+        new("hash|hashes|id|key|digest|sha|checksum|signature|salt|path|name");
+
+    /// <summary>A name for hashes themselves, such as <c>_hashCache</c>. In <c>_blobsByHash</c> and <c>HashTable</c>, they are only keys.</summary>
+    public static Vocabulary Hashes { get; } =
+        new("(?<!(by|per|for) )(hash|hashes|digest|checksum|fingerprint)s?( cache)?$");
+
+    public static Vocabulary Limit { get; } = new("max|maximum|limit|capacity|cap|size|threshold|budget|entries|items");
 
     public static Vocabulary Content { get; } = new("data|body|content|buffer|payload|pixel");
 

@@ -15,7 +15,7 @@ internal sealed class InitPlan
         IsExact = isExact;
         var code = new SolutionCode(targets);
         var decided = new DecidedMembers(targets.DistinctBy(project => project.Path));
-        var found = CacheSearch.Run(code);
+        var found = CacheSearch.Run(code, targets.Any(HasOlderGate));
         Additions =
         [
             .. found
@@ -86,4 +86,8 @@ internal sealed class InitPlan
             Options = AddedSettings.AddFile(project.Options, path, string.Join('\n', added.Content)),
         };
     }
+
+    private static bool HasOlderGate(LoadedProject project) =>
+        ProjectSettings.HasPackage(project.Options) == true
+        && !BuildProperties.LevelOf(project.Options).AnnotatesLimitedCaches;
 }
