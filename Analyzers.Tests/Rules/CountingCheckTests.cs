@@ -20,6 +20,14 @@ public sealed class CountingCheckTests
             "await peer.WriteAsync(Read(#));",
             "var sent# = Read(#); try { await peer.WriteAsync(sent#); } finally { lock (_map) _bytes -= sent#.Length; }"
         ),
+        (
+            "await foreach (var row# in _rows.ToAsyncEnumerable()) Read(#);",
+            "await foreach (var row# in _rows.ToAsyncEnumerable()) { try { Read(#); } finally { _bytes -= row#.Length; } }"
+        ),
+        (
+            "await using (peer) _rows.Add(Read(#));",
+            "await using (peer) { var row# = Read(#); _rows.Add(row#); _bytes += row#.Length; }"
+        ),
         ("lock (_rows) _rows.RemoveAt(#);", "lock (_rows) { _bytes -= _rows[#].Length; _rows.RemoveAt(#); }"),
         (
             "if (peer.CanRead) _turn += #;",
@@ -45,6 +53,15 @@ public sealed class CountingCheckTests
     };
 
     public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 40))];
+
+    [Fact]
+    public async Task Difference_QuotesTheCodeAsItIsWritten()
+    {
+        const string Code = "_turn += peer is MemoryStream memory ? memory.Capacity * 2 : 0";
+        AnalyzedDocument before = await OpenAsync(ClassWith(["Read(0);"]));
+
+        Assert.Contains($"'{Code}'", await DifferenceAsync(before, ClassWith([Code + ";", "Read(0);"])));
+    }
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -13,6 +13,8 @@ public sealed class StoredAmountFixTests
     public static TheoryData<string, string, string> Shapes =>
         [.. LongTests.Sample(ApplyQueueSource.All).Select(shape => (shape.Origin, shape.Carrier, shape.Subtraction))];
 
+    public static TheoryData<FixCase> Programs => FixCases.Of("MT1003Runs");
+
     public static TheoryData<string> Carriers => [.. ApplyQueueSource.Carriers.Keys];
 
     [Theory, MemberData(nameof(Shapes))]
@@ -22,6 +24,21 @@ public sealed class StoredAmountFixTests
 
         Assert.Contains(Report, text);
         Assert.DoesNotContain("Subtract", text);
+    }
+
+    /// <summary>The second file of each case only drives the first.</summary>
+    [Theory, MemberData(nameof(Programs))]
+    public async Task WholeProgram_CountsAllThatWaits_AndEndsAtZero(FixCase named)
+    {
+        var sources = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name).Sources;
+        var workspace = await CreateAsync(sources[0]);
+
+        await workspace.FormatAllAsync();
+
+        var text = await workspace.TextAsync();
+        TestContext.Current.TestOutputHelper!.WriteLine(text);
+        Assert.NotNull(await RunAsync(sources[0], sources[1]));
+        Assert.Null(await RunAsync(text, sources[1]));
     }
 
     [Theory, MemberData(nameof(Carriers))]
@@ -40,7 +57,6 @@ public sealed class StoredAmountFixTests
 
     [Theory]
     [InlineData("trace.Subtract(work.Bytes);", "Action<long> release = trace.Subtract;\nrelease(work.Bytes);")]
-    [InlineData("trace.Subtract(work.Bytes);", "trace.Subtract(Math.Max(0, work.Bytes));")]
     [InlineData(
         "trace.Subtract(work.Bytes);",
         "Release(work.Bytes);",
@@ -57,6 +73,12 @@ public sealed class StoredAmountFixTests
         Assert.Contains(WholeSize, await RepairAsync(With(member).Replace(old, code)));
 
     [Theory]
+    [InlineData("trace.Subtract(work.Bytes);", "trace.Subtract(Math.Max(0, work.Bytes));")]
+    [InlineData(
+        "trace.Add(bytes);",
+        "trace.Add(bytes);\n_sizes.Record(bytes);",
+        "private readonly System.Diagnostics.Metrics.Histogram<long> _sizes = new System.Diagnostics.Metrics.Meter(\"test\").CreateHistogram<long>(\"dangling\");"
+    )]
     [InlineData("trace.Add(bytes);", "if (bytes > 0)\n    trace.Add(bytes);")]
     [InlineData(
         "trace.Add(bytes);",
@@ -84,6 +106,25 @@ public sealed class StoredAmountFixTests
         Assert.DoesNotContain(WholeSize, text);
     }
 
+    [Theory]
+    [InlineData("_sizes = [];", "_sizes = [];\npublic IEnumerable<long> Sizes => _sizes;")]
+    [InlineData("_sizes = [];", "_sizes = Shared;\npublic static Queue<long> Shared { get; } = [];")]
+    public async Task SecondQueue_ThatOtherCodeCanReach_GetsTheWholeSize(string old, string code) =>
+        Assert.Contains(
+            WholeSize,
+            await RepairAsync(new ApplyQueueSource("repeated", "second queue", "inline").Text.Replace(old, code))
+        );
+
+    [Fact]
+    public async Task AmountThatAProducerInAnotherFileAdds_IsNotAddedAgain()
+    {
+        var source = FixCaseFile.Read("MT1003Runs")[0].Sources[0].Replace("DanglingBytes", "TotalBytes");
+        var split = source.IndexOf("public sealed class ApplyRouter", StringComparison.Ordinal);
+        var workspace = await CreateAsync(source[split..], source[..split]);
+
+        Assert.False(await workspace.FormatAsync("MT2008"));
+    }
+
     [Fact]
     public async Task TwoProducers_AreBothRepaired()
     {
@@ -100,12 +141,18 @@ public sealed class StoredAmountFixTests
         Assert.DoesNotContain("DanglingBytes", await RepairAsync(With(Second)));
     }
 
-    [Fact]
-    public async Task WholeSize_ThatAStatisticWouldShow_NeedsAReview()
+    [Theory]
+    [InlineData("Dangling += bytes;")]
+    [InlineData("Dangling = bytes;")]
+    [InlineData("Dangling = Math.Max(Dangling, bytes / 1024);")]
+    [InlineData("Observer?.Invoke(bytes);")]
+    public async Task WholeSize_ThatOtherCodeWouldSee_NeedsAReview(string use)
     {
-        var source = With("public long Dangling { get; private set; }")
-            .Replace("trace.Add(bytes);", "trace.Add(bytes);\nDangling += bytes;")
-            .Replace("Subtract(work.Bytes)", "Subtract(Math.Max(0, work.Bytes))");
+        var source = With(
+                "public long Dangling;\npublic Action<long>? Observer;\npublic Work Peek() => _waiting.Peek();"
+            )
+            .Replace("trace.Add(bytes);", "trace.Add(bytes);\n" + use)
+            .Replace("private sealed record", "public sealed record");
         var workspace = await CreateAsync(source);
 
         Assert.False(await workspace.FormatAsync("MT1003"));
@@ -124,6 +171,9 @@ public sealed class StoredAmountFixTests
         workspace.Set("MemTraceAnalysisLevel", "latest");
         return workspace;
     }
+
+    private static async Task<string?> RunAsync(params string[] files) =>
+        await ApplyQueueRun.FaultAsync(await (await CreateAsync(files)).LoadAsync());
 
     /// <summary>Returns the first file, once a run has shown that its count was wrong and is now right.</summary>
     private static async Task<string> RepairAsync(params string[] files)

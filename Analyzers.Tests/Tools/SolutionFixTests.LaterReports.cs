@@ -44,6 +44,8 @@ public sealed partial class SolutionFixTests
 
     public static MatrixTheoryData<string, bool> Consumers => new([.. s_consumers.Keys], [false, true]);
 
+    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 20))];
+
     [Theory, MemberData(nameof(Consumers))]
     public async Task MissingReport_IsAdded_OnlyIfTheLaterOneInAnotherProjectGoes(string consumer, bool isRemovable)
     {
@@ -68,6 +70,49 @@ public sealed partial class SolutionFixTests
 
         var text = await workspace.TextAsync();
         Assert.Equal((isRemovable, !isRemovable), (text.Contains("Report(batch)"), text.Contains("(entries)")));
+    }
+
+    /// <summary>Each chain has a producer and a consumer, in one file or in two projects.</summary>
+    [Theory, MemberData(nameof(Seeds))]
+    public async Task NoCopy_IsReportedTwice_WhereverItsConsumerIs(int seed)
+    {
+        var random = new Random(seed);
+        var chains = Enumerable
+            .Range(0, random.Next(1, 4))
+            .Select(id => (Id: id, IsRemovable: random.Next(3) > 0))
+            .ToList();
+        foreach (var (id, isRemovable) in chains)
+        {
+            var consumer = ConsumerWith(random.GetItems([.. s_consumers.Keys], 1)[0], isRemovable)
+                .Replace("Applier", $"Applier{id}");
+            var onSomePath = random.Next(2) == 0 ? "" : "if (batch.Count > 1) trace.Report(batch);\n        ";
+            var producer = Producer
+                .Replace("Applier", $"Applier{id}")
+                .Replace("applier.Add", onSomePath + "applier.Add");
+            var isInOneFile = random.Next(2) == 0;
+            _solution.Add($"Storage{id}", isInOneFile ? producer + consumer : "using MemTrace;\n" + consumer);
+            _solution.Add($"App{id}", isInOneFile ? "" : producer, $"Storage{id}");
+            AddRuntime($"Storage{id}", $"App{id}");
+        }
+
+        var result = await FixAsync();
+
+        foreach (var (id, _) in chains)
+        {
+            var (before, after) = (TextOf(id, []), TextOf(id, result.Files));
+            var hasNewReport = after.Contains("Report(batch)") && ProducerIn(after) != ProducerIn(before);
+            Assert.False(hasNewReport && after.Contains("(entries)"), after);
+        }
+
+        Assert.Equal(chains.TrueForAll(chain => chain.IsRemovable), result.Left is []);
+
+        string TextOf(int id, IEnumerable<Tool.Fixing.FileEdit> edits) =>
+            string.Concat(
+                from path in (string[])[_solution.PathOf($"App{id}"), _solution.PathOf($"Storage{id}")]
+                select edits.FirstOrDefault(file => file.Path == path)?.After.ToString() ?? File.ReadAllText(path)
+            );
+
+        static string ProducerIn(string text) => text[..text.IndexOf("applier.Add", StringComparison.Ordinal)];
     }
 
     // No fix removes a call whose result is used.

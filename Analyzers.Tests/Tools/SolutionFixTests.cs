@@ -304,6 +304,33 @@ public sealed partial class SolutionFixTests : IDisposable
         Assert.Contains("'writer.Write(pages.Get(id))' returns no value whose size", ReportOf(await FixAsync()));
     }
 
+    [Theory]
+    [InlineData(
+        "Queue<Line> _kept = []; void Add() => _kept.Enqueue(new(texts.Get()));",
+        "has bytes in 'text', which this class cannot read"
+    )]
+    [InlineData(
+        "List<Task<string>> _kept = []; void Add() => _kept.Add(Task.FromResult(texts.Get()));",
+        "has the type 'Task<string>'"
+    )]
+    [InlineData(
+        "Dictionary<string, object> _kept = []; void Add() => _kept.Add(texts.Get(), this);",
+        "has a key that the fix can measure"
+    )]
+    public async Task StringsThatCannotBeMeasured_AreLeftWithTheRealCause(string members, string cause)
+    {
+        _solution.Add(
+            "App",
+            $$"""
+            public sealed class Texts { [MemTrace.LendsMemory(GrowingOnly = true)] public string Get() => ""; }
+            public sealed class Line(string text) { public int Length => text.Length; }
+            public sealed class Log(Texts texts) { {{members}} }
+            """
+        );
+
+        Assert.Contains(cause, ReportOf(await FixAsync()));
+    }
+
     private void AssertOutboxIsCounted(FixResult result)
     {
         Assert.Empty(result.Left);

@@ -16,6 +16,8 @@ internal static class FindingMessage
     public static object[] Arguments(Finding finding) => finding.Kind switch
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Reason(finding), Missing(finding), $"Count the whole copy{WithReport(finding, " instead")}"],
+        FindingKind.ReportedTwice when finding.Properties.TryGetValue(FindingProperties.CountsAgain, out var owner) =>
+            [CopyWithVerb(finding), $": the [OwnsMemory] of {Quoted(owner!)} promises a count after the store", $"To keep the count here, give {Quoted(owner!)} [OwnsMemory(MemoryPortion.None)]"],
         FindingKind.ReportedTwice => [CopyWithVerb(finding), Reason(finding), finding.Calls?.Report is { } once ? $"Count it only once, with a single call of '{once}'" : "Count it only once"],
         FindingKind.HeldAcrossSuspension when finding.Kept?.Field is { } queue =>
             [$"{CopyWithVerb(finding)} kept in {Quoted(MemberWords.Of(queue))}", Reason(finding), $"Count the copy before it is stored{WithReport(finding, before: ",")}, so that its owner only has to release it"],

@@ -33,6 +33,9 @@ internal static class FindingProperties
     /// <summary>The position of the name of the field that answers for the copy's report. Empty if that is in another file.</summary>
     public const string ReportingOwner = "reportingOwner";
 
+    /// <summary>The name of the field that gets a counted copy, and whose attribute says that it is counted later.</summary>
+    public const string CountsAgain = "countsAgain";
+
     /// <summary>The name of the parameter that should own the copy.</summary>
     public const string KeeperParameter = "keeperParameter";
 

@@ -34,7 +34,14 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
     {
         var verdict = Keepers.Explain(found.Verdict, found.Check, group.Context);
         var finding = FindingBuilder.Create(verdict, found.Check?.Nested?.Symbol ?? found.Check?.Method);
-        return finding with { Calls = RuntimeCalls.For(finding, verdict, group.Context) };
+        var field = CountsBeforeStores.FieldOf(verdict)?.Name;
+        return finding with
+        {
+            Calls = RuntimeCalls.For(finding, verdict, group.Context),
+            Properties = field is null
+                ? finding.Properties
+                : finding.Properties.SetItem(FindingProperties.CountsAgain, field),
+        };
     }
 
     /// <summary>One cause gives one finding.</summary>
@@ -44,8 +51,8 @@ internal sealed record GroupFindings(ImmutableArray<Finding> Findings, Immutable
             new HashSet<ISymbol>(SymbolEqualityComparer.Default),
             new Dictionary<SyntaxNode, bool>()
         );
-        return DistinctVerdicts
-            .Of(group)
+        return CountsBeforeStores
+            .WithoutConsequences([.. DistinctVerdicts.Of(group)])
             .Select(found => FindingOf(found, group))
             .GroupBy(IdentityOf, (_, same) => same.First())
             .Where(finding => !HasErrors(finding.Location, group.Context, errors))

@@ -92,6 +92,9 @@ internal sealed class AnalyzedDocument
             : null;
     }
 
+    /// <summary>This file, and those of the others that <see cref="Beside"/> can open.</summary>
+    public List<AnalyzedDocument> WithFiles(IEnumerable<SyntaxTree> others) => [.. others.Prepend(Root.SyntaxTree).Distinct().Select(Beside).OfType<AnalyzedDocument>()];
+
     /// <summary>Computes a summary of a declaration once for all findings in it.</summary>
     public T OncePer<T>(SyntaxNode declaration, Func<T> compute)
         where T : class => (T)_summaries.GetOrAdd((declaration, typeof(T)), _ => compute());

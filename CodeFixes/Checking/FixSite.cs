@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
-using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes.Checking;
@@ -74,8 +73,7 @@ internal sealed class FixSite
         _steps + 1 < MaximumSteps && CounterFindings.CounterOf(left) != CounterFindings.CounterOf(Finding!);
 
     /// <summary>Whether a finding that was there before counts against the candidate if it stays.</summary>
-    public bool Forbids(Diagnostic old) =>
-        LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old) || WouldRepeatReport(old);
+    public bool Forbids(Diagnostic old) => LeavesCopyUnchecked(old) || IsForbiddenLeak(old) || MayHideHarm(old);
 
     /// <summary>Whether an MT5001 may have taken the place of the finding, so that the warning is gone and the count is still wrong.</summary>
     public bool MayBeHiddenBy(Diagnostic doubt)
@@ -102,9 +100,6 @@ internal sealed class FixSite
         && old.AdditionalLocations.Count == 0
         && Candidate!.Proposal.Reach == FixReach.File
         && _source.MemberAt(old.Location.SourceSpan.Start) == Member;
-
-    private bool WouldRepeatReport(Diagnostic old) =>
-        !Candidate!.Proposal.EditsOnlyAttributes && LaterReports.MayReach(Original) && LaterReports.IsOne(old);
 
     private bool IsForbiddenLeak(Diagnostic old) =>
         Candidate!.Edit.MustNotLeak && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id && IsAboutSameCopy(old);

@@ -39,7 +39,7 @@ internal static class HolderFix
                 $"the bytes are added to an element that is already in '{holder.Name}', and the fix measures an element only when it is inserted. Count them by hand, where the element grows."
             );
         if (sizes is not [{ Sum: not null } first, ..])
-            return Refused(fault, WhyNoSize(holder, sizes.FirstOrDefault()));
+            return Refused(fault, $"an element of '{holder.Name}' {HeldSize.WhyNone(fault, insertion)}");
         return FieldFix
             .Proposals(fault.In(insertion.Node), [new(insertion, first.Terms[0].Type, sizes)])
             .Select(proposal =>
@@ -54,13 +54,6 @@ internal static class HolderFix
             is { } code
             ? $"the fix cannot write an update for '{OneLine.Of(code)}'. It counts only calls on '{holder.Name}' itself that tell which elements enter and leave. Count the bytes by hand."
             : $"the code that declares '{holder.Name}' has no insertion that the fix can count. Count the bytes by hand.";
-
-    private static string WhyNoSize(ISymbol holder, HeldSize? size) =>
-        $"an element of '{holder.Name}' "
-        + (
-            size?.Terms.Find(term => term.Bytes is null)?.Obstacle
-            ?? "has no buffer or string that the fix can measure. Count its bytes by hand."
-        );
 
     private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
     {

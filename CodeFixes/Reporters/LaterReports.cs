@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes.Reporters;
@@ -11,14 +12,24 @@ namespace MemTrace.CodeFixes.Reporters;
 /// </remarks>
 internal static class LaterReports
 {
-    /// <summary>Whether the finding lacks a report of a copy that goes on to other code. Its fix must wait for each <see cref="IsOne"/>.</summary>
-    public static bool MayReach(Diagnostic finding) =>
-        ReportAtStore.LacksReport(finding)
-        && finding.Properties.TryGetValue(FindingProperties.KeptOn, out var paths)
-        && paths != nameof(KeptOn.NoPath);
+    /// <summary>Why the fix of a finding must wait, or null. An edit that only changes an attribute adds no report itself.</summary>
+    /// <param name="site">The finding, with its edit.</param>
+    /// <param name="files">The files that still have such a report after that edit.</param>
+    public static string? Obstacle(FixSite site, IEnumerable<string> files) =>
+        site.Candidate!.Proposal is { EditsOnlyAttributes: false, MovesReports: false }
+        && MayReach(site.Original)
+        && files.FirstOrDefault() is { } file
+            ? $"a copy would then be counted twice, if it reaches the MT1004 in {Path.GetFileName(file)}. Remove that count first."
+            : null;
 
     /// <summary>Whether the finding is the report of a copy that should arrive counted.</summary>
     public static bool IsOne(Diagnostic finding) =>
         finding.Id == Descriptors.MT1004ReportedTwice.Id
         && finding.Properties.ContainsKey(FindingProperties.ArrivesCounted);
+
+    /// <summary>Whether the finding lacks a report of a copy that goes on to other code.</summary>
+    private static bool MayReach(Diagnostic finding) =>
+        ReportAtStore.LacksReport(finding)
+        && finding.Properties.TryGetValue(FindingProperties.KeptOn, out var paths)
+        && paths != nameof(KeptOn.NoPath);
 }

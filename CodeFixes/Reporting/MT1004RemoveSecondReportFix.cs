@@ -2,6 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Releasing;
@@ -15,6 +16,8 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        foreach (var proposal in fault.Property(FindingProperties.CountsAgain) is null ? [] : ReportAtStore.Proposals(fault))
+            yield return proposal;
         yield return new FixProposal($"Remove the duplicate count of {fault.CopyName}", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
     }
 

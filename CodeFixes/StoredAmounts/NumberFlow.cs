@@ -11,7 +11,7 @@ namespace MemTrace.CodeFixes.StoredAmounts;
 
 /// <summary>Where the numbers of some files go, in any order of their statements.</summary>
 /// <remarks>
-/// A number goes into an expression that passes it on or adds it up, or into a <see cref="NumberSlots">slot</see> and from there to each read.
+/// A number goes into an expression that computes another from it, or into a <see cref="NumberSlots">slot</see> and from there to each read.
 /// Any other use ends its flow, and so does an update of a trace or a counter.
 /// </remarks>
 internal sealed class NumberFlow
@@ -53,16 +53,30 @@ internal sealed class NumberFlow
     /// <summary>The numbers, and all that get their values.</summary>
     public List<Number> From(IEnumerable<Number> first) => Graphs.Closure(first, Outputs);
 
-    /// <summary>Whether the number only passes on or adds up its operands.</summary>
-    public static bool IsComposite(SyntaxNode code) => code.ChildNodes().Any(part => WholeOf(part) == code);
+    /// <summary>The numbers, and all that they are computed from.</summary>
+    public List<Number> To(IEnumerable<Number> last) => Graphs.Closure(last, Inputs);
 
+    /// <summary>Whether the number only passes on or adds up its operands.</summary>
+    public static bool IsComposite(SyntaxNode code) =>
+        code
+            is ParenthesizedExpressionSyntax
+                or CastExpressionSyntax
+                or CheckedExpressionSyntax
+                or AwaitExpressionSyntax
+                or ConditionalExpressionSyntax
+        || code.IsKind(SyntaxKind.AddExpression);
+
+    /// <summary>The expression that computes a number from this part, or null.</summary>
     private static SyntaxNode? WholeOf(SyntaxNode part) =>
         part.Parent switch
         {
-            ParenthesizedExpressionSyntax or CastExpressionSyntax or CheckedExpressionSyntax or AwaitExpressionSyntax =>
-                part.Parent,
-            ConditionalExpressionSyntax choice when choice.Condition != part => choice,
-            BinaryExpressionSyntax sum when sum.IsKind(SyntaxKind.AddExpression) => sum,
+            ConditionalExpressionSyntax choice when choice.Condition == part => null,
+            BinaryExpressionSyntax or PrefixUnaryExpressionSyntax => part.Parent,
+            { } whole when IsComposite(whole) => whole,
+            ArgumentSyntax
+            {
+                Parent.Parent: InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax method } call
+            } when method.Expression.GetLastToken().ValueText == nameof(Math) => call,
 
             // _waiting.Sum(work => work.Bytes)
             LambdaExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax call }
@@ -88,6 +102,8 @@ internal sealed class NumberFlow
             var contract = file.Contracts.For(callee).Parameter(parameter.Ordinal);
             if (contract.Releases || contract.Reports is not null)
                 return contract.Releases ? NumberUse.Subtraction : NumberUse.Addition;
+            if (callee.ContainingNamespace.ToDisplayString().StartsWith("System.Diagnostics", StringComparison.Ordinal))
+                return NumberUse.Inspected;
         }
 
         if (code is not ExpressionSyntax value)
@@ -142,7 +158,7 @@ internal enum NumberUse
     /// <summary>It is dropped, or only tested for zero.</summary>
     Ignored,
 
-    /// <summary>It is compared with a limit, or turned into text.</summary>
+    /// <summary>It is compared with a limit, turned into text, or recorded as a metric.</summary>
     Inspected,
 
     /// <summary>It goes to code that may subtract it.</summary>

@@ -24,7 +24,11 @@ internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, Canc
     public bool IsShared(ISymbol slot) =>
         slot switch
         {
+            ILocalSymbol
+            or IFieldSymbol
+            or IPropertySymbol when slot.HeldType().IsKnownCollection() && HasOtherName(slot) => true,
             ILocalSymbol => false,
+            IParameterSymbol when slot.HeldType().IsKnownCollection() => true,
             IParameterSymbol => IsShared(slot.ContainingSymbol),
             { ContainingType.IsTupleType: true } => LeavesFiles(slot.ContainingType),
             _ when !slot.Locations.All(place => IsOwn(place.SourceTree)) => true,
@@ -53,6 +57,46 @@ internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, Canc
             IEventSymbol notification => [notification.Type],
             _ => [member.HeldType()],
         };
+
+    /// <summary>Whether the code gets a collection from elsewhere, or passes it or a view of it to other code.</summary>
+    private bool HasOtherName(ISymbol collection)
+    {
+        var initialValues = collection
+            .DeclaringSyntaxReferences.SelectMany(source => source.GetSyntax(cancellationToken).ChildNodes())
+            .OfType<EqualsValueClauseSyntax>();
+        var uses =
+            from file in files
+            from name in file.Root.DescendantNodes().OfType<IdentifierNameSyntax>()
+            where
+                name.Identifier.ValueText == collection.Name
+                && SymbolFacts.Same(file.Model.GetSymbolInfo(name, cancellationToken).Symbol, collection)
+            select (Code: OutermostAccess(name), file.Model);
+        return initialValues.Any(initial => !IsNew(initial.Value))
+            || !uses.All(use => KeepsCollection(use.Code, use.Model));
+
+        static bool IsNew(ExpressionSyntax value) =>
+            value is BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax or InvocationExpressionSyntax;
+
+        bool KeepsCollection(ExpressionSyntax use, SemanticModel model) =>
+            use.Parent
+                is CommonForEachStatementSyntax
+                    or LockStatementSyntax
+                    or ExpressionStatementSyntax
+                    or AwaitExpressionSyntax
+            || (
+                use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use && IsNew(assignment.Right)
+            )
+            || (
+                model.GetTypeInfo(use, cancellationToken).Type is { } result
+                && (result.SpecialType == SpecialType.System_Void || ResultTypes.IsPlainValue(result))
+            );
+    }
+
+    /// <summary>The whole of <c>_sizes.Reader.TryRead(out size)</c>, for its first name.</summary>
+    private static ExpressionSyntax OutermostAccess(ExpressionSyntax code) =>
+        code.Parent is MemberAccessExpressionSyntax or InvocationExpressionSyntax or ElementAccessExpressionSyntax
+            ? OutermostAccess((ExpressionSyntax)code.Parent)
+            : code;
 
     private bool LeavesFiles(INamedTypeSymbol type) =>
         (!type.IsTupleType && IsNamedElsewhere(type))

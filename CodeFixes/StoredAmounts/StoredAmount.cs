@@ -1,6 +1,5 @@
 using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
-using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -28,15 +27,7 @@ internal sealed class StoredAmount
         (_fault, CopyType) = (fault, copyType);
         var member = Bodies.Member(fault.Acquisition);
         var callees = CalleesOf(member);
-        List<AnalyzedDocument> files =
-        [
-            .. callees
-                .Prepend(member)
-                .Select(code => code.SyntaxTree)
-                .Distinct()
-                .Select(fault.Source.Beside)
-                .OfType<AnalyzedDocument>(),
-        ];
+        var files = fault.Source.WithFiles(callees.Select(code => code.SyntaxTree));
         _flow = new(files, fault.CancellationToken);
         _slots = new(files, fault.CancellationToken);
         Origins = OriginsIn([member]) is [_, ..] own ? own : OriginsIn(callees);
@@ -75,7 +66,21 @@ internal sealed class StoredAmount
             );
 
     /// <summary>Code that reads the amount for another purpose than counting, or null.</summary>
-    public Number? OtherReader => _uses.Find(number => number.Use == NumberUse.Inspected || EntersStatistic(number));
+    /// <remarks>Once a stored amount is seen to be subtracted, any use that leads to no subtraction is presumed to be such code.</remarks>
+    public Number? OtherReader
+    {
+        get
+        {
+            var stores = _uses.FindAll(number => number.StoredIn is IFieldSymbol or IPropertySymbol);
+            return _uses.Find(number => number.Use == NumberUse.Inspected || EntersStatistic(number))
+                ?? (
+                    stores.Exists(IsSubtracted)
+                        ? _uses.Find(number => number.Use == NumberUse.Unknown)
+                            ?? stores.Find(store => !IsSubtracted(store))
+                        : null
+                );
+        }
+    }
 
     /// <summary>Null if the member of the finding subtracts its amount itself, or nothing does.</summary>
     public static StoredAmount? Of(Fault fault)
@@ -95,11 +100,17 @@ internal sealed class StoredAmount
 
     private bool IsOrigin(Number number) => Origins.Exists(origin => origin.Number == number);
 
-    /// <summary>A statistic is a field that sums up amounts, and from which no subtraction gets its own.</summary>
+    private bool IsSubtracted(Number number) =>
+        _flow.From([number]).Exists(later => later.Use == NumberUse.Subtraction);
+
+    /// <summary>A statistic, such as a sum or a maximum, is a field whose new value depends on its old one, and that nothing subtracts.</summary>
     private bool EntersStatistic(Number number) =>
-        number.StoredIn is IFieldSymbol or IPropertySymbol
-        && NumberUpdate.With(number.Code) is not null
-        && !_flow.From([number]).Exists(later => later.Use == NumberUse.Subtraction);
+        number.StoredIn is (IFieldSymbol or IPropertySymbol) and var total
+        && (NumberUpdate.With(number.Code) is not null || ReadsItself(number, total))
+        && !IsSubtracted(number);
+
+    private bool ReadsItself(Number value, ISymbol field) =>
+        _flow.All.Any(part => value.Code.Contains(part.Code) && SymbolFacts.Same(part.ReadFrom, field));
 
     /// <summary>The declarations that the member calls or creates. The one of a primary constructor is its whole type.</summary>
     private List<SyntaxNode> CalleesOf(SyntaxNode member) =>
@@ -124,12 +135,27 @@ internal sealed class StoredAmount
         var added = computed.FindAll(origin =>
             _flow.From([origin.Number]).Exists(number => number.Use == NumberUse.Addition)
         );
-        var origins = computed.FindAll(origin => added.Exists(origin.HasSameText));
+        var origins = computed.FindAll(origin =>
+            added.Exists(origin.HasSameText)
+            && !added.Exists(outer => outer != origin && outer.Number.Code.Contains(origin.Number.Code))
+        );
+
+        // A number such as 'batch.Count' has many uses. Only a subtraction in sight shows that it stands for bytes there.
+        if (origins.Exists(IsOtherProperty))
+        {
+            var subtracted = origins.FindAll(origin => IsSubtracted(origin.Number));
+            return subtracted is [] ? [] : [.. subtracted.Union(added.Intersect(origins))];
+        }
 
         // A sum that a loop has computed stands for its terms.
         var sums = origins.FindAll(origin => origin.Number.ReadFrom is ILocalSymbol);
         return sums is [] ? origins : sums;
     }
+
+    private bool IsOtherProperty(Origin origin) =>
+        origin.Copy.Parent == origin.Number.Code
+        && origin.Number.File.Model.GetSymbolInfo(origin.Number.Code, _fault.CancellationToken).Symbol is { } member
+        && _fault.Source.Contracts.For(member).Bytes is null;
 
     /// <summary>The copy that a number is computed from: in its own expression, or in the loop that has summed it up. Null if there is none.</summary>
     private ExpressionSyntax? CopyOf(Number number)

@@ -34,51 +34,35 @@ internal sealed class StoredAmountFix(Fault fault, StoredAmount amount)
     /// <summary>Reports the copy in place of the addition, and removes each subtraction. The release of the copy then ends the count.</summary>
     private IEnumerable<SourceEdit> ReportCopy()
     {
-        var isBalanced = fault.HasReleaseHalf && !amount.MayBeSubtractedElsewhere && amount.HasOwnUpdates;
-        if (
-            !isBalanced
-            || amount.Additions is not [var addition]
-            || CallWith(addition)
-                is not {
-                    Parent: ExpressionStatementSyntax added,
-                    Expression: MemberAccessExpressionSyntax { Expression: var trace }
-                }
-            || fault.TypeOf(trace) is not { } traceType
-        )
+        var seesAllUpdates = !amount.MayBeSubtractedElsewhere && amount.HasOwnUpdates;
+        if (!fault.HasReleaseHalf || !seesAllUpdates || amount.Additions is not [var addition])
+            yield break;
+        if (CallWith(addition) is not { Parent: ExpressionStatementSyntax statement } call)
             yield break;
 
-        var reporters = new ReporterSearch(fault, added.SpanStart).MembersOf(
-            trace.ToString(),
-            traceType,
-            amount.CopyType,
-            rank: 0
-        );
-        foreach (
-            var reporter in reporters.Where(reporter => reporter is { TakesAmount: false, Portion: MemoryPortion.All })
-        )
+        var replaced = WithGuard(statement);
+        foreach (var report in ReportersBeside(call).SelectMany(reporter => CopiesAt(addition).Select(reporter.Call)))
         {
-            foreach (var copy in CopiesAt(addition))
-            {
-                var guarded = WithGuard(added);
-                var edit = new SourceEdit(fault.Source) { MustNotLeak = true };
-                edit.DropComments(guarded).ReplaceStatement(guarded, NewStatement.Line(reporter.Call(copy).Text));
-                if (TryRemoveSubtractions(edit, guarded))
-                    yield return edit;
-            }
+            var edit = new SourceEdit(fault.Source) { MustNotLeak = true };
+            edit.DropComments(replaced).ReplaceStatement(replaced, NewStatement.Line(report.Text));
+            if (TryRemoveSubtractions(edit, replaced))
+                yield return edit;
         }
     }
+
+    /// <summary>The methods of the same trace that take the whole copy.</summary>
+    private IEnumerable<Reporter> ReportersBeside(InvocationExpressionSyntax addition) =>
+        addition.Expression is MemberAccessExpressionSyntax { Expression: var trace } && fault.TypeOf(trace) is { } type
+            ? new ReporterSearch(fault, addition.SpanStart)
+                .MembersOf(trace.ToString(), type, amount.CopyType, rank: 0)
+                .Where(reporter => reporter is { TakesAmount: false, Portion: MemoryPortion.All })
+            : [];
 
     /// <summary>Puts the size of the whole copy in place of the amount. Each subtraction then still gets what was added.</summary>
     private IEnumerable<SourceEdit> StoreWholeSize()
     {
         var (first, copy) = amount.Origins[0];
-        if (
-            !amount.Origins.TrueForAll(origin =>
-                origin.HasSameText(amount.Origins[0])
-                && origin.Number.File == fault.Source
-                && _purity.IsPure(origin.Number.Code)
-            )
-        )
+        if (!amount.Origins.TrueForAll(IsReplaceable))
             yield break;
 
         List<SyntaxNode> replaced = [.. amount.Origins.Select(origin => origin.Number.Code)];
@@ -107,6 +91,12 @@ internal sealed class StoredAmountFix(Fault fault, StoredAmount amount)
             );
         }
     }
+
+    /// <summary>Different expressions would each be a part of the amount, and the whole size in each would be too much.</summary>
+    private bool IsReplaceable(Origin origin) =>
+        origin.HasSameText(amount.Origins[0])
+        && origin.Number.File == fault.Source
+        && _purity.IsPure(origin.Number.Code);
 
     /// <summary>The call that has the number as an argument. Null if it is in another file, or changes a counter.</summary>
     private InvocationExpressionSyntax? CallWith(Number number) =>
@@ -147,7 +137,7 @@ internal sealed class StoredAmountFix(Fault fault, StoredAmount amount)
         }
     }
 
-    /// <summary>In <c>if (bytes &gt; 0) trace.Add(bytes);</c> the test goes too, because the copy is never empty where the amount is.</summary>
+    /// <summary>In <c>if (bytes &gt; 0) trace.Add(bytes);</c> the test goes too, because a copy has bytes also where the amount is zero.</summary>
     private StatementSyntax WithGuard(StatementSyntax addition) =>
         (addition.Parent is BlockSyntax { Statements.Count: 1 } block ? block : addition).Parent
             is IfStatementSyntax { Else: null, Condition: BinaryExpressionSyntax test } guard

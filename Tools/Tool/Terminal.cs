@@ -18,6 +18,9 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>The columns of the terminal that shows <see cref="Error"/>. Null if that is a file or a pipe.</summary>
     public int? Width { get; init; }
 
+    /// <summary>For steps that repeat, such as those of each pass. A terminal shows them in passing, and a log would fill with them.</summary>
+    public Terminal ForDetails => Width is null ? new(output, TextWriter.Null) : this;
+
     public static Terminal OfConsole()
     {
         // The old console of Windows prints escape sequences as text. Terminals that know them set one of these variables.

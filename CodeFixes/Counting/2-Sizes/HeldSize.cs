@@ -45,6 +45,19 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
             yield return new([.. terms.Intersect(payload.Concat(texts))]);
     }
 
+    /// <summary>Why the first of the <see cref="Candidates"/> is missing, or has no <see cref="Sum"/>. It completes a sentence about the element.</summary>
+    public static string WhyNone(Fault fault, CollectionChange insertion)
+    {
+        var terms = TermsOf(fault, insertion);
+        var type = insertion.ValueType.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+        return terms.Where(term => term.Bytes is null).OrderBy(term => term.IsText).FirstOrDefault()?.Obstacle
+            ?? (
+                terms is []
+                    ? $"has the type '{type}', whose content the fix cannot measure. Count its bytes by hand."
+                    : $"has a key that the fix can measure, but a value of the type '{type}', which may keep more. Count its bytes by hand."
+            );
+    }
+
     /// <summary>A copy whose place in the element is known, with the element's other buffers.</summary>
     public static HeldSize Around(Fault fault, CollectionChange insertion, SizeTerm copy)
     {

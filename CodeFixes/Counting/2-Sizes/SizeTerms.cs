@@ -46,7 +46,7 @@ internal sealed class SizeTerms(Fault fault)
             let read = member.IsReadable
                 ? guarded
                 : term.WithoutSize(
-                    $"has bytes in '{member.Name}', which this class cannot read in each element. {CountByHand}"
+                    $"has bytes in '{AsWritten(member.Name)}', which this class cannot read in each element. {CountByHand}"
                 )
             select read with
             {
@@ -100,6 +100,9 @@ internal sealed class SizeTerms(Fault fault)
             Obstacle =
                 $"has a '{type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}', {cause}. {CountByHand}",
         };
+
+    /// <summary>The compiler names the field of a captured parameter <c>&lt;name&gt;P</c>.</summary>
+    private static string AsWritten(string field) => field.TrimStart('<').Split('>')[0];
 
     private static bool IsImmutableArray(ITypeSymbol type) => type.Name == nameof(ImmutableArray);
 

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Editing;
+using MemTrace.CodeFixes.StoredAmounts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -29,6 +30,8 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             return $"an argument of '{OneLine.Of(change.Node)}' may give '{change.Store.Name}' another collection. Compute it in a statement of its own.";
         if (adds && AttemptBefore(change) is { } attempt)
             return $"'{OneLine.Of(attempt.Node)}' may have counted the element, or refused it. Store it only where that call succeeds, or count it by hand.";
+        if (adds && AdditionByProducer(change) is { } producer)
+            return $"'{OneLine.Of(producer)}' adds the amount before the element gets here. Move that addition to '{OneLine.Of(change.Node)}', or suppress the warning.";
         if (!subtracts)
             return null;
 
@@ -59,6 +62,29 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
         && additions.Exists(first =>
             additions.Exists(second => CodeOrder.Around(fault, first.Node).IsBefore(first.Node, second.Node))
         );
+
+    /// <summary>A call in another class that adds the number which an element carries, and which this class subtracts. They may share the trace.</summary>
+    private SyntaxNode? AdditionByProducer(CollectionChange insertion)
+    {
+        var subtracted = fault.UpdatesOf(pairing.Account).Where(update => !update.Adds).ToList();
+        if (pairing.Account is not TraceAccount || subtracted is [])
+            return null;
+
+        var producers = fault.Source.Model.Compilation.SyntaxTrees.Where(tree =>
+            insertion.ValueType.IsInSource()
+            && tree.GetRoot(fault.CancellationToken)
+                .DescendantTokens()
+                .Any(token => token.ValueText == insertion.ValueType.Name)
+        );
+        var flow = new NumberFlow(fault.Source.WithFiles(producers), fault.CancellationToken);
+        var sources = flow.To(flow.All.Where(number => subtracted.Exists(update => update.Amount == number.Code)));
+        return flow.From(sources)
+            .Find(number =>
+                number is { Use: NumberUse.Addition, Code.Parent: ArgumentSyntax }
+                && Bodies.Member(number.Code).Parent != fault.Type
+            )
+            ?.Code.FirstAncestorOrSelf<InvocationExpressionSyntax>();
+    }
 
     /// <summary>A call that may refuse the element's size, and that no <c>finally</c> block undoes.</summary>
     private AmountCall? AttemptBefore(CollectionChange insertion)

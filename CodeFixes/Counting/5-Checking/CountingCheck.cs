@@ -41,8 +41,8 @@ internal static class CountingCheck
         var edited = new EffectGraph(ChangedBodies(after, before), new(after, before, cancellationToken));
         return old.FirstDifference(edited) switch
         {
-            (_, { } added) => $"'{added.Code}' would be new, or run at another time",
-            ({ } lost, _) => $"'{lost.Code}' would be lost, or run at another time",
+            (_, { } added) => $"'{added.Written}' would be new, or run at another time",
+            ({ } lost, _) => $"'{lost.Written}' would be lost, or run at another time",
             _ => null,
         };
     }

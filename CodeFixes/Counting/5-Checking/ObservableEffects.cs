@@ -16,7 +16,16 @@ namespace MemTrace.CodeFixes.Counting;
 /// <param name="Member">The member that has it.</param>
 /// <param name="Code">Its text, as both versions of a file would write it.</param>
 /// <param name="Locks">What the code around it has locked.</param>
-internal sealed record Effect(string? Member, string Code, string Locks = "");
+internal sealed record Effect(string? Member, string Code, string Locks = "")
+{
+    /// <summary>The code as one version has written it, for a message. It is no part of the comparison.</summary>
+    public string Written { get; init; } = Code;
+
+    public bool Equals(Effect? other) =>
+        other is not null && (Member, Code, Locks) == (other.Member, other.Code, other.Locks);
+
+    public override int GetHashCode() => (Member, Code, Locks).GetHashCode();
+}
 
 /// <summary>
 /// Lists the effects in one version of a file. Updates of accounts and registrations are none. Nor is a change of a variable that the
@@ -59,7 +68,10 @@ internal sealed class ObservableEffects(
             MemberOf(file, code),
             text,
             string.Join(",", code.Ancestors().OfType<LockStatementSyntax>().Select(outer => outer.Expression))
-        );
+        )
+        {
+            Written = code is StatementSyntax ? text : OneLine.Of(code.Parent as ThrowStatementSyntax ?? code),
+        };
 
     private bool IsObservable(IOperation step) =>
         step switch

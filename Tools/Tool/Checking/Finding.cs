@@ -51,9 +51,6 @@ internal sealed record Finding(
     /// <inheritdoc cref="LaterReports.IsOne"/>
     public bool IsLaterReport { get; init; }
 
-    /// <inheritdoc cref="LaterReports.MayReach"/>
-    public bool MayReachLaterReport { get; init; }
-
     /// <summary>The other projects that the bytes pass. A check without them does not find it.</summary>
     public IReadOnlyList<(string Path, string Framework)> FoundThrough { get; init; } = [];
 
@@ -98,7 +95,6 @@ internal sealed record Finding(
             Source = diagnostic.Properties.GetValueOrDefault(FindingProperties.Lender),
             LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
             IsLaterReport = LaterReports.IsOne(diagnostic),
-            MayReachLaterReport = LaterReports.MayReach(diagnostic),
         };
 
     /// <summary>Each finding once, the most severe first. It stays suppressed only if it is suppressed everywhere.</summary>
