@@ -17,6 +17,19 @@ public sealed class GrowthTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    public void GrowthOutsideTheHeap_ShowsInTheProcessAndItsAssemblies()
+    {
+        var earlier = Read(
+            JsonHeapReport.Render(Fields(("Steady", 5)) with { ProcessBytes = 40 * MB, Assemblies = 20 })
+        );
+
+        var report = Growth.Since(earlier, Fields(("Steady", 5)) with { ProcessBytes = 75 * MB, Assemblies = 320 });
+
+        Assert.Contains("The process has changed by +35.0 MB.", report.Totals);
+        Assert.Contains("Loaded assemblies: 320 now, 20 before.", report.Totals);
+    }
+
+    [Fact]
     public void Rows_ShowTheirGrowth_AndAreSortedByIt()
     {
         var earlier = Read(JsonHeapReport.Render(Fields(("Steady", 50), ("Leak", 1), ("Drained", 9), ("Gone", 3))));
@@ -33,6 +46,7 @@ public sealed class GrowthTests : IDisposable
                 "    4.0    -5.0          Drained._items",
                 "   64.0 live, and the program has no trace",
                 "The live heap has changed by +1.0 MB since the earlier report.",
+                "Loaded assemblies: 0 now, 0 before.",
                 "Rows that are gone had 3.0 MB. Those bytes were freed, or are now in other rows.",
                 "",
             ],

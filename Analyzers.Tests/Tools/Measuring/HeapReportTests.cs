@@ -188,11 +188,24 @@ public sealed class HeapReportTests
     }
 
     [Theory]
-    [InlineData(100, false)]
-    [InlineData(101, true)]
-    public void ProcessThatIsMostlyNative_GetsARemark(long megabytes, bool hasRemark)
+    [InlineData(160, 0, false)]
+    [InlineData(161, 0, true)]
+    [InlineData(260, 100, false)]
+    [InlineData(261, 100, true)]
+    public void ProcessThatIsMostlyNative_WithoutTheRuntimesShare_GetsARemark(
+        long megabytes,
+        int assemblies,
+        bool hasRemark
+    )
     {
-        var report = s_join.Value(new(_heap.ToGraph()) { CommittedBytes = 50 * MB, ProcessBytes = megabytes * MB });
+        var report = s_join.Value(
+            new(_heap.ToGraph())
+            {
+                CommittedBytes = 50 * MB,
+                ProcessBytes = megabytes * MB,
+                AssemblyFiles = assemblies,
+            }
+        );
 
         Assert.Equal(megabytes * MB, (long)JsonNode.Parse(JsonHeapReport.Render(report))!["processBytes"]!);
         Assert.Equal(

@@ -21,6 +21,9 @@ internal sealed class Claim(IReadOnlyList<Place> places, ClaimTurn turn)
     /// <summary>The same for the other holders of earlier turns.</summary>
     public long SharedBytes { get; set; }
 
+    /// <summary>The holders inside its objects, at which it has stopped.</summary>
+    public HashSet<Place> InnerHolders { get; } = [];
+
     /// <summary>They add up to <see cref="Bytes"/>.</summary>
     public List<TypeTotal> Types { get; } = [];
 

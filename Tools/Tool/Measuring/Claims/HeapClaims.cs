@@ -83,6 +83,8 @@ internal sealed class HeapClaims
             {
                 if (!_holders.IsStop(reference.Target) && !_holders.IsBoundary(node, reference))
                     Visit(reference.Target);
+                else
+                    NoteInnerHolders(claim, node, reference);
             }
         }
 
@@ -91,6 +93,18 @@ internal sealed class HeapClaims
             if (_seenBy[node] != walk)
                 pending.Push(node);
             _seenBy[node] = walk;
+        }
+    }
+
+    /// <summary>The walk has stopped at the field of a holder, or at an object that has such fields.</summary>
+    private void NoteInnerHolders(Claim claim, int owner, Reference stop)
+    {
+        if (_holders.IsBoundary(owner, stop))
+            claim.InnerHolders.Add(_graph.Places[stop.Place]);
+        else if (_graph.TypeOf(stop.Target).IsOwn)
+        {
+            foreach (var field in _graph.ReferencesOf(stop.Target))
+                claim.InnerHolders.Add(_graph.Places[field.Place]);
         }
     }
 

@@ -25,6 +25,12 @@ internal sealed record DumpContent(HeapGraph Graph)
     /// <summary>The memory that the collector has committed, with garbage and free space.</summary>
     public long CommittedBytes { get; init; }
 
+    /// <summary>The number of loaded assemblies, with those that the program has generated.</summary>
+    public int Assemblies { get; init; }
+
+    /// <summary>The number of those that come from a file.</summary>
+    public int AssemblyFiles { get; init; }
+
     /// <summary>The resident size of the process. Null for a given dump.</summary>
     public long? ProcessBytes { get; init; }
 
@@ -74,6 +80,8 @@ internal sealed record DumpContent(HeapGraph Graph)
                 HasRunningThread = roots.HasRunningThread,
                 RunningFinalizer = roots.RunningFinalizer is { } type ? names.Of(type) : null,
                 CommittedBytes = CommittedIn(runtime),
+                Assemblies = runtime.EnumerateModules().Count(),
+                AssemblyFiles = runtime.EnumerateModules().Count(module => !module.IsDynamic),
             };
         });
 

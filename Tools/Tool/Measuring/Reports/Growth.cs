@@ -23,6 +23,8 @@ internal static class Growth
         {
             Rows = [.. rows.OrderByDescending(row => row.Growth)],
             Growth = report.LiveBytes - earlier.LiveBytes,
+            ProcessGrowth = report.ProcessBytes - earlier.ProcessBytes,
+            EarlierAssemblies = earlier.Assemblies,
             GoneBytes = (long)gone,
             Remarks = earlier.Rows.Any(row => row.Types is null)
                 ? [.. report.Remarks, OldReportRemark]

@@ -28,6 +28,15 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
     /// <summary>Of the live heap since an earlier report. Null without one.</summary>
     public long? Growth { get; init; }
 
+    /// <inheritdoc cref="DumpContent.Assemblies"/>
+    public int Assemblies { get; init; }
+
+    /// <summary>Of the process since an earlier report. Null unless both have its size.</summary>
+    public long? ProcessGrowth { get; init; }
+
+    /// <summary>Null without an earlier report, and for one of a release before 1.0.0.</summary>
+    public int? EarlierAssemblies { get; init; }
+
     /// <summary>The bytes of the earlier report's rows that this one lacks.</summary>
     public long GoneBytes { get; init; }
 
@@ -78,7 +87,7 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
                 ),
         };
 
-    /// <summary>The size of the process and the growth of the heap, where they are known.</summary>
+    /// <summary>The size of the process, and what has changed since an earlier report, where they are known.</summary>
     public IEnumerable<string> Totals
     {
         get
@@ -87,6 +96,10 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
                 yield return $"The process has {Megabytes.Of(process)} MB in RAM.";
             if (Growth is { } growth)
                 yield return $"The live heap has changed by {Megabytes.Signed(growth)} MB since the earlier report.";
+            if (ProcessGrowth is { } ofProcess)
+                yield return $"The process has changed by {Megabytes.Signed(ofProcess)} MB.";
+            if (Growth is not null)
+                yield return $"Loaded assemblies: {Assemblies}{(EarlierAssemblies is { } before ? $" now, {before} before" : "")}.";
             if (Megabytes.Of(GoneBytes) is not "0.0" and var gone)
                 yield return $"Rows that are gone had {gone} MB. Those bytes were freed, or are now in other rows.";
         }

@@ -37,6 +37,8 @@ internal static class JsonHeapReport
             Notes = [.. report.Map.Notes, .. report.Remarks, .. report.WrongCounters.Select(counter => counter.Text)],
             ProcessBytes = report.ProcessBytes,
             GrowthBytes = report.Growth,
+            ProcessGrowthBytes = report.ProcessGrowth,
+            Assemblies = report.Assemblies,
         };
         return JsonSerializer.Serialize(stored, s_options) + "\n";
 
@@ -132,6 +134,10 @@ internal sealed record StoredReport(int Version, long LiveBytes, IReadOnlyList<S
     public long? ProcessBytes { get; init; }
 
     public long? GrowthBytes { get; init; }
+
+    public long? ProcessGrowthBytes { get; init; }
+
+    public int? Assemblies { get; init; }
 
     public IReadOnlyList<StoredTrace> Traces { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Tool.Measuring.Claims;
 using MemTrace.Tool.Measuring.Graph;
 using MemTrace.Tool.Measuring.Source;
@@ -20,7 +21,8 @@ internal sealed record WrongCounter(CounterValue Counter, string Fields, long Fi
     public string Text =>
         $"The counter {Counter.Name} is {Verdict}: it has {Megabytes.Of(Counter.Bytes)} MB, and the heap has {Megabytes.Of(FieldBytes)} MB in {Fields}.";
 
-    /// <summary>A counter may count the bytes that its fields share with earlier rows, or leave them out. Neither is wrong.</summary>
+    /// <summary>A counter may count the bytes that its fields share with earlier rows, or leave them out. Neither is wrong.
+    /// The same holds for the rows of the holders inside its fields' elements.</summary>
     public static IEnumerable<WrongCounter> Among(List<Claim> claims, Func<Place, SourceHolder> holderAt) =>
         from claim in claims
         from holder in claim.Places.Select(holderAt)
@@ -28,12 +30,20 @@ internal sealed record WrongCounter(CounterValue Counter, string Fields, long Fi
         group (claim, holder.Name) by counter into measured
         let counted = measured.Select(one => one.claim).Distinct().ToList()
         let least = counted.Sum(claim => claim.Bytes)
-        let most = least + counted.Sum(claim => claim.CachedBytes + claim.SharedBytes)
+        let covered = Graphs.Closure(counted, outer =>
+            claims.Where(inner => inner.Places.Any(outer.InnerHolders.Contains))
+        )
+        let most = covered.Sum(claim => claim.Bytes + claim.CachedBytes + claim.SharedBytes)
         let isLow = IsFarBelow(measured.Key.Bytes, least)
         where isLow || IsFarBelow(most, measured.Key.Bytes)
         select new WrongCounter(
             measured.Key,
-            string.Join(" and ", measured.Select(one => one.Name).Distinct()),
+            string.Join(
+                " and ",
+                measured
+                    .Select(one => one.Name)
+                    .Union(isLow ? [] : covered.Except(counted).Select(inner => holderAt(inner.Places[0]).Name))
+            ),
             isLow ? least : most
         );
 
