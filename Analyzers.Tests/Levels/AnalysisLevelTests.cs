@@ -79,7 +79,7 @@ public sealed class AnalysisLevelTests
                 File.ReadAllText(Path.Combine(folder, "levels", level.Name + ".globalconfig"))
             );
         });
-        Assert.Contains($"== '{AnalysisLevel.Latest.Name}' or '$(MemTraceAnalysisLevel)' == 'latest'", targets);
+        Assert.Contains($"== '{AnalysisLevel.Latest.Name}' or '$(MemTraceAnalysisLevel.Trim())' == 'latest'", targets);
     }
 
     /// <summary>A project at the new level has shown the finding in its own build.</summary>

@@ -14,6 +14,9 @@ internal static class Program
 
     public static Task<int> RunAsync(string[] args, Terminal terminal)
     {
+        if (args is ["help", .. var topic])
+            args = [.. topic, "--help"];
+
         // The parser would take the first argument after '--' for the path.
         var end = args is ["test", ..] && Array.IndexOf(args, "--") is > 0 and var separator ? separator : args.Length;
 

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Rules;
+
 namespace MemTrace.Tool.Baselines;
 
 /// <summary>One <c>SuppressMessage</c> attribute of a baseline.</summary>
@@ -5,7 +7,13 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="Member">The documentation ID of its target.</param>
 /// <param name="Attribute">Its source text, which keeps a justification that the user has written.</param>
 /// <param name="Builds">Where the warning was found. Empty if the file does not say.</param>
-internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds);
+internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds)
+{
+    /// <summary>Whether it names the finding's member or holder. An entry of MT1010 also accepts the MT1007 of its holder.</summary>
+    public bool MayAccept(Checking.Finding finding) =>
+        (Member == finding.Member || Member == finding.Holder || Member == finding.Part?.Member)
+        && (Rule == finding.Rule.Id || Rule.StartsWith(Descriptors.MT1010UncountedHolder.Id, StringComparison.Ordinal));
+}
 
 /// <summary>A project for one target framework. Projects in the same folder share a baseline.</summary>
 /// <param name="Project">The path of the project file, relative to the baseline.</param>

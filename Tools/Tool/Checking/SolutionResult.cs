@@ -1,3 +1,4 @@
+using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Coverage;
 
 namespace MemTrace.Tool.Checking;
@@ -10,6 +11,17 @@ internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult
 {
     /// <summary>The warnings that this run has added to the baseline.</summary>
     public IReadOnlyList<Finding> Accepted { get; init; } = [];
+
+    /// <summary>The entries of the baseline files of the checked projects.</summary>
+    public IReadOnlyList<BaselineEntry> Baseline { get; init; } = [];
+
+    /// <summary>
+    /// Those entries, and the findings that the source suppresses. An entry counts once, because the analyzer does not say how many
+    /// stores it accepts.
+    /// </summary>
+    public int Suppressed =>
+        Baseline.Count
+        + Findings.Count(finding => finding.IsSuppressed && !Baseline.Any(entry => entry.MayAccept(finding)));
 
     /// <summary>Null if the check is not about caches.</summary>
     public CheckScope? Scope { get; init; }

@@ -93,7 +93,11 @@ internal sealed class CheckCommand : Command, IHasHelp
                 Notes = [.. result.Notes, .. CheckedBaseline.AllOf(result).SelectMany(baseline => baseline.Notes())],
             };
 
-        result = result with { Folder = folder };
+        result = result with
+        {
+            Folder = folder,
+            Baseline = [.. CheckedBaseline.AllOf(result).SelectMany(file => BaselineFile.EntriesIn(file.FullPath))],
+        };
         if (format == Format.Sarif)
             result = result with
             {

@@ -15,30 +15,39 @@ internal sealed class ExplainMemberCommand : Command, IHasHelp
     private readonly ExplainArguments _arguments = new();
 
     public ExplainMemberCommand(Terminal terminal)
-        : base("explain", ExplainCommand.Description)
+        : base("explain", $"{ExplainCommand.Description} Given a rule's id, it prints that rule's page.")
     {
         var settings = new SettingsOptions();
         Array.ForEach<Argument>([_path, _arguments.Member], Add);
         Array.ForEach<Option>([.. settings.All, _arguments.Brief, _arguments.Stats], Add);
-        SetAction(
-            (parsed, _) =>
-                ExplainCommand.ExplainAsync(
-                    parsed.GetRequiredValue(_path),
-                    settings.Read(parsed),
-                    new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
-                    _arguments.Read(parsed),
-                    terminal.Output
-                )
-        );
+        SetAction((parsed, _) => RunAsync(parsed));
+
+        Task RunAsync(ParseResult parsed)
+        {
+            if (parsed.GetRequiredValue(_arguments.Member) is var name && RulePages.IsId(name))
+            {
+                terminal.Output.Write(RulePages.Of(name));
+                return Task.CompletedTask;
+            }
+
+            return ExplainCommand.ExplainAsync(
+                parsed.GetRequiredValue(_path),
+                settings.Read(parsed),
+                new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
+                _arguments.Read(parsed),
+                terminal.Output
+            );
+        }
     }
 
-    public string[] Examples => ["memtrace explain Outbox._queue", "memtrace explain Shop.slnx Outbox.Add --brief"];
+    public string[] Examples =>
+        ["memtrace explain Outbox._queue", "memtrace explain Shop.slnx Outbox.Add --brief", "memtrace explain MT1010"];
 
     public (string Success, string? Findings, string NotChecked) ExitCodes =>
         (
-            "The member is explained, with or without a finding.",
+            "The member or rule is explained, with or without a finding.",
             null,
-            "An argument is wrong, there is no such member, or a project does not load."
+            "An argument is wrong, there is no such member or rule, or a project does not load."
         );
 
     /// <summary>The parser fills arguments from the left, so it would take a member without a path for the path.</summary>

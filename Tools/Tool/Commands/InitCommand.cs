@@ -54,7 +54,7 @@ internal sealed class InitCommand : Command, IHasHelp
         var feed = parsed.GetValue(_source) is { } source ? FeedFolder.From(source) : null;
 
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
-        using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), options);
+        using var solution = await OpenAsync(parsed, options, feed);
         var compiled = await CompiledSolution.OfAsync(
             solution,
             new(checksPools: false, []),
@@ -72,6 +72,30 @@ internal sealed class InitCommand : Command, IHasHelp
         return installs
             ? await InstallAsync(parsed, solution, compiled, plan, feed)
             : Annotate(parsed, solution.File.Folder, compiled, plan);
+    }
+
+    /// <summary>A project that references MemTrace already may restore only once the feed is a source. The plan adds that source for good.</summary>
+    private async Task<LoadedSolution> OpenAsync(ParseResult parsed, LoadOptions options, FeedFolder? feed)
+    {
+        var path = _load.PathOf(parsed);
+        var solution = await LoadedSolution.OpenAsync(path, options);
+        if (feed is null || !options.Restores || solution.Projects.All(project => project.Problems is []))
+            return solution;
+
+        InstallLayout layout;
+        using (solution)
+            layout = InstallLayout.Of(solution.File.Folder, solution.ProjectFiles);
+        if (parsed.GetValue(_dryRun))
+        {
+            Dictionary<string, string> properties = new(options.Properties);
+            properties.TryAdd("RestoreAdditionalProjectSources", Path.GetFullPath(parsed.GetRequiredValue(_source)));
+            return await LoadedSolution.OpenAsync(path, options with { Properties = properties });
+        }
+
+        var sources = feed.AsSourceOf(layout);
+        using var backup = new FileBackup(sources.Select(change => change.Path).Concat(layout.LockFiles));
+        FileChange.SaveAll(sources);
+        return await LoadedSolution.OpenAsync(path, options);
     }
 
     private int Annotate(ParseResult parsed, string folder, CompiledSolution compiled, InitPlan plan)

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Tool.Coverage;
@@ -32,10 +33,9 @@ internal sealed record ProjectCoverage(
             new CounterTally(skipped),
             new List<Diagnostic>()
         );
-        foreach (var group in GroupsOf(compilation))
+        foreach (var (group, trees) in GroupsOf(compilation))
         {
             // As in a build, each file gets the findings of a check with its own options.
-            var trees = group.Files.Select(file => file.Model.SyntaxTree);
             foreach (
                 var same in trees.GroupBy(tree => AnalysisOptions.For(options.AnalyzerConfigOptionsProvider, tree))
             )
@@ -63,14 +63,22 @@ internal sealed record ProjectCoverage(
 
     private static (string, Location) IdentityOf(Diagnostic finding) => (finding.Id, finding.Location);
 
-    private static IEnumerable<FileGroup> GroupsOf(Compilation compilation)
+    /// <summary>Each group, with the files that a build checks in it.</summary>
+    /// <remarks>Top-level statements are in the group of a <c>partial class Program</c> in another file, but have a group of their own.</remarks>
+    private static IEnumerable<(FileGroup Group, List<SyntaxTree> Trees)> GroupsOf(Compilation compilation)
     {
         var seen = new HashSet<SyntaxTree>();
-        foreach (var tree in compilation.SyntaxTrees.Where(tree => !seen.Contains(tree)))
+        foreach (
+            var tree in compilation
+                .SyntaxTrees.OrderBy(tree => !HasTopLevelStatements(tree))
+                .Where(tree => !seen.Contains(tree))
+        )
         {
             var group = FileGroup.Of(compilation.GetSemanticModel(tree), default);
-            seen.UnionWith(group.Files.Select(file => file.Model.SyntaxTree));
-            yield return group;
+            yield return (group, [.. group.Files.Select(file => file.Model.SyntaxTree).Where(seen.Add)]);
         }
+
+        static bool HasTopLevelStatements(SyntaxTree tree) =>
+            tree.GetRoot().ChildNodes().OfType<GlobalStatementSyntax>().Any();
     }
 }

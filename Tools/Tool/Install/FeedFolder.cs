@@ -33,8 +33,12 @@ internal sealed class FeedFolder
         return feed;
     }
 
-    /// <param name="root">The folder that gets the feed.</param>
-    public List<FileChange> ChangesIn(string root)
+    /// <summary>Copies the packages, and makes them a source of each project.</summary>
+    /// <exception cref="BadInputException">A configuration cannot be read.</exception>
+    public List<FileChange> AsSourceOf(InstallLayout layout) =>
+        [.. ChangesIn(layout.Root).Concat(new NuGetConfigs(layout).Changes()).Where(change => change.HasEffect)];
+
+    private List<FileChange> ChangesIn(string root)
     {
         var feed = Path.Combine(root, Name);
         var changes = _packages.Select(package => new FileChange(

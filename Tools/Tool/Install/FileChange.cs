@@ -25,4 +25,16 @@ internal sealed record FileChange(string Path, byte[] Content, Encoding? Encodin
         Encoding is null
             ? ""
             : UnifiedDiff.Of(PathFrom(folder), Encoding.GetString(Original ?? []), Encoding.GetString(Content));
+
+    /// <summary>Saves none unless all can be opened, and lets no signal come in between.</summary>
+    /// <param name="changes">The changes.</param>
+    /// <param name="saveOthers">Saves further files in the same step.</param>
+    /// <exception cref="BadInputException">A file cannot be written.</exception>
+    public static void SaveAll(List<FileChange> changes, Action? saveOthers = null) =>
+        Cleanup.DelaySignals(() =>
+        {
+            changes.ForEach(change => OutputFile.Prepare(change.Path));
+            saveOthers?.Invoke();
+            changes.ForEach(change => OutputFile.Save(change.Path, change.Content));
+        });
 }

@@ -8,6 +8,10 @@ namespace MemTrace.Tool.Install;
 /// <param name="Projects">The project files, in any language.</param>
 internal sealed record InstallLayout(string Root, string Repository, IReadOnlyList<string> Projects)
 {
+    /// <summary>A restore may change these.</summary>
+    public IEnumerable<string> LockFiles =>
+        Projects.SelectMany(project => Directory.GetFiles(Path.GetDirectoryName(project)!, "packages*.lock.json"));
+
     /// <exception cref="BadInputException">A project is outside the repository.</exception>
     public static InstallLayout Of(string solutionFolder, IEnumerable<string> projectFiles)
     {

@@ -41,10 +41,7 @@ internal sealed class InstallPlan
         HasCache =
             TurnsOnLibraryCaches
             || frameworks.SelectMany(project => project).Any(target => !IsTest(target) && SeesCache(target));
-        List<FileChange> sources = feed is null
-            ? []
-            : [.. feed.ChangesIn(layout.Root), .. new NuGetConfigs(layout).Changes()];
-        Changes = [.. build.Changes.Concat(sources).Where(change => change.HasEffect)];
+        Changes = [.. build.Changes.Where(change => change.HasEffect), .. feed?.AsSourceOf(layout) ?? []];
     }
 
     public List<FileChange> Changes { get; }
@@ -60,20 +57,12 @@ internal sealed class InstallPlan
     /// <exception cref="BadInputException">A file cannot be written.</exception>
     public async Task<List<ProjectProblem>> ApplyAsync(Func<Task<List<ProjectProblem>>> restore)
     {
-        var lockFiles = _layout.Projects.SelectMany(project =>
-            Directory.GetFiles(Path.GetDirectoryName(project)!, "packages*.lock.json")
-        );
         using var backup = new FileBackup([
             .. Changes.Select(change => change.Path),
             .. _lines.Additions.Select(addition => addition.Path),
-            .. lockFiles,
+            .. _layout.LockFiles,
         ]);
-        Cleanup.DelaySignals(() =>
-        {
-            Changes.ForEach(change => OutputFile.Prepare(change.Path));
-            _lines.Write();
-            Changes.ForEach(change => OutputFile.Save(change.Path, change.Content));
-        });
+        FileChange.SaveAll(Changes, _lines.Write);
 
         var problems = Changes.Count > 0 ? await restore() : [];
         if (problems.Count == 0)

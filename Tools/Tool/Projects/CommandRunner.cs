@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using MemTrace.Analyzers.Contracts.Lookup;
 
 namespace MemTrace.Tool.Projects;
 
@@ -14,10 +15,15 @@ internal sealed class CommandRunner(string usage, int badInputExitCode)
         {
             var parsed = command.Parse(args);
             if (UnknownOption(parsed) is { } unknown)
-                throw new BadInputException($"{UsageOf(parsed)}\n'{unknown}' is not an option.");
+                throw new BadInputException(
+                    $"{UsageOf(parsed)}\n'{unknown}' is not an option.{Suggestion(unknown, parsed)}"
+                );
             if (parsed.Errors.Count > 0)
                 throw new BadInputException(
                     string.Join('\n', [UsageOf(parsed), .. parsed.Errors.Select(Describe).Distinct()])
+                        + parsed
+                            .UnmatchedTokens.Select(word => Suggestion(word, parsed))
+                            .FirstOrDefault(text => text is not "")
                 );
             return await parsed.InvokeAsync(
                 new()
@@ -43,6 +49,24 @@ internal sealed class CommandRunner(string usage, int badInputExitCode)
             .SelectMany(argument => argument.Tokens)
             .Select(token => token.Value)
             .FirstOrDefault(word => word.StartsWith('-') && !Path.Exists(word));
+
+    /// <summary>A question that names the nearest command or option. Empty if none is near.</summary>
+    private static string Suggestion(string word, ParseResult parsed)
+    {
+        const int MaxSlips = 2;
+        var command = parsed.CommandResult.Command;
+        var written = word.Split('=', ':')[0].TrimStart('-');
+        var near =
+            from name in command
+                .Subcommands.Concat<Symbol>(command.Options)
+                .Select(symbol => symbol.Name)
+                .Append("--help")
+            let distance = Typos.Distance(written, name.TrimStart('-'))
+            where distance <= Math.Min(MaxSlips, written.Length / 2)
+            orderby distance
+            select $" Did you mean '{name}'?";
+        return near.FirstOrDefault("");
+    }
 
     /// <summary>The parser's message for a wrong value does not name its option.</summary>
     private static string Describe(ParseError error) =>

@@ -38,7 +38,7 @@ internal static class Words
     {
         var shown = result.Shown(listsUndecided: false).ToLookup(finding => finding.Severity);
         var warnings = shown[DiagnosticSeverity.Warning].Count();
-        var suppressed = result.Findings.Count(finding => finding.IsSuppressed);
+        var suppressed = result.Suppressed;
         string?[] findings =
         [
             shown.Contains(DiagnosticSeverity.Error) ? Count(shown[DiagnosticSeverity.Error].Count(), "error") : null,

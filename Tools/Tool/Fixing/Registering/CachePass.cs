@@ -20,10 +20,12 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
     public async Task<Solution> RunAsync(Solution solution, HolderFindings holders)
     {
         HasRun = true;
-        var counts = new CacheCounts(holders.NewGraph(default));
+        var graph = holders.NewGraph(default);
+        var (counts, wrapped) = (new CacheCounts(graph), WrappedCache.AllIn(graph, holders.Projects.Projects));
         Notes.AddRange(
             counts
                 .WithoutStorage()
+                .Where(cache => !wrapped.Exists(wrapper => SymbolFacts.Same(wrapper.Field.ContainingType, cache)))
                 .Select(cache =>
                     $"The trace may lack a cache. No field is seen to have the entries of '{cache.Name}'. Watch its storage by hand."
                 )
@@ -49,15 +51,23 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
         }
 
         Watched.UnionWith(storage.Select(AsHolder));
-        return await registrations.WatchAsync(solution, storage, (field, reason) =>
+        solution = await registrations.WatchAsync(solution, storage, (field, reason) =>
         {
             Watched.Remove(AsHolder(field));
+            if (wrapped.Exists(wrapper => WatchedField.Of(wrapper.Field) == AsHolder(field)))
+                return;
             var effect =
                 field.Kind == WatchKind.Cache
                     ? "The trace lacks a cache."
                     : "The holders are also charged for bytes that are still cached.";
             Notes.Add($"{effect} '{field.Name}' cannot be watched, because {reason}");
         });
+        Notes.AddRange(
+            from wrapper in wrapped
+            where !wrapper.IsTraced && !Watched.Contains(WatchedField.Of(wrapper.Field))
+            select wrapper.Advice
+        );
+        return solution;
 
         static WatchedField AsHolder(WatchedField field) => field with { Kind = WatchKind.Holder };
     }
