@@ -100,9 +100,10 @@ public sealed class GivingUpTests : MeasuringTest
         object[] items = new object[Count];
         for (int at = 0; at < Count; at++)
             items[at] = new object();
-        GC.EndNoGCRegion();
         Register(items, watchesAll);
-        Assert.Equal(0, GC.GetGeneration(items[0]));
+        int generation = GC.GetGeneration(items[0]);
+        GC.EndNoGCRegion();
+        Assert.Equal(0, generation);
 
         Assert.InRange(AllocatedByAReading(), 0, 16_000_000);
 
