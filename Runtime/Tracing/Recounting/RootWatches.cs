@@ -72,18 +72,10 @@ internal sealed class RootWatches(MemoryTrace node)
         lock (_lock)
         {
             if (reading.Number > _last!.Reading)
-                (_last, _failure) = (
-                    new Result(
-                        reading.Number,
-                        living,
-                        held with
-                        {
-                            LiveHeap = LiveHeap.Pair(collection, _last.Held, held),
-                        },
-                        counted
-                    ),
-                    null
-                );
+            {
+                HeldMemory paired = held with { LiveHeap = LiveHeap.Pair(collection, _last.Held, held) };
+                (_last, _failure) = (new Result(reading.Number, living, paired, counted), null);
+            }
         }
 
         return held.Bytes;
