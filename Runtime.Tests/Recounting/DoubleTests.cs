@@ -1,6 +1,7 @@
 using System.Collections;
 using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using NSubstitute;
 
 namespace MemTrace.Tests.Recounting;
 
@@ -85,6 +86,47 @@ public sealed class DoubleTests : MeasuringTest
         Assert.StartsWith("30,000 bytes are not counted. That is the size of Broker.Poisoned.", MessageOf(store));
     }
 
+    [Theory]
+    [InlineData("field of a fake")]
+    [InlineData("local of a lambda")]
+    [InlineData("result of Moq")]
+    [InlineData("result of NSubstitute")]
+    public void OnlyObjectOfADataClass_IsStillData_BehindADouble(string place)
+    {
+        var message = new Message(new byte[Size]);
+        object outside = place switch
+        {
+            "field of a fake" => new FakeStore { Last = message },
+            "local of a lambda" => new Func<Message>(() => message),
+            "result of Moq" => Moq.Mock.Of<IMessageStore>(store => store.Load() == message),
+            _ => SubstituteThatLoads(message),
+        };
+        var broker = new Broker(outside);
+        Root.Recount(broker).ThrowIfUncounted(0);
+
+        broker.Poison(new byte[30_000]);
+        Assert.StartsWith("30,000 bytes are not counted. That is the size of Broker.Poisoned.", MessageOf(broker));
+    }
+
+    [Theory]
+    [InlineData("method")]
+    [InlineData("lambda")]
+    [InlineData("interface")]
+    public void ServiceThatADoubleCanCall_StillCounts_AlsoWithoutACollection(string way)
+    {
+        object listener = way switch
+        {
+            "method" => new Action(new Decoder().Notify),
+            "lambda" => new Decoder().Repeating(1),
+            _ => new ListeningDecoder(),
+        };
+
+        Assert.StartsWith(
+            "30,000 bytes are not counted. That is the size of Decoder._window.",
+            MessageOf(new FakeStore { Last = listener })
+        );
+    }
+
     [Fact]
     public void SuspendedMethodBehindADouble_StillCounts_AndThatOfTheDoubleDoesNot()
     {
@@ -97,6 +139,13 @@ public sealed class DoubleTests : MeasuringTest
             "30,000 bytes are not counted. That is the size of await in Broker.SendAsync.",
             MessageOf(store)
         );
+    }
+
+    private static IMessageStore SubstituteThatLoads(Message message)
+    {
+        IMessageStore store = Substitute.For<IMessageStore>();
+        store.Load().Returns(message);
+        return store;
     }
 
     private string MessageOf(object root) =>

@@ -38,9 +38,13 @@ internal sealed class FakeStore : IMessageStore
 
     public List<object> Subscribers { get; } = [];
 
+    public object? Last { get; set; }
+
     public void Keep(byte[] body) => Save(new Message(body));
 
     public void Save(Message message) => Rows.Add(Rows.Count, message);
+
+    public Message? Load() => Last as Message;
 
     public async Task FlushAsync()
     {

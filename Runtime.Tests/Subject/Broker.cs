@@ -27,8 +27,27 @@ public interface IMessageStore
 {
     void Save(Message message);
 
+    Message? Load();
+
     Task FlushAsync();
 }
+
+public interface IListener
+{
+    void Notify();
+}
+
+/// <summary>A service without a collection.</summary>
+public class Decoder
+{
+    private readonly byte[] _window = new byte[30_000];
+
+    public void Notify() => _window[0]++;
+
+    public Action Repeating(int times) => () => _window[times]++;
+}
+
+public sealed class ListeningDecoder : Decoder, IListener;
 
 public sealed record Message(byte[] Body);
 

@@ -78,7 +78,9 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
             return null;
         if (IsDouble(type.Facts))
             return new(Turn.Holders, site.Region);
-        if (type.Facts.Holder is not null && !IsDataOfDouble(type.Facts, site))
+
+        // An earlier pass has judged the first holders, and it saw the references to them.
+        if (type.Facts.Holder is not null && !(turns.HasBegun && IsDataOfDouble(type.Facts, site)))
         {
             if (type.IsLongLived && type.TryAddHolder(site.Region.IsCollection ? site.Region.Owner : null))
                 return new(Turn.Holders, site.Region);
@@ -89,9 +91,16 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
         return PlaceByRole(value, type.Facts, site.Region);
     }
 
-    // The only row of a fake database is the only object of its class, and is data all the same.
-    private static bool IsDataOfDouble(TypeFacts type, Site site) =>
-        site.Region.Kind == RegionKind.Double && (!type.IsOfProgram || (site.IsElement && !type.Holder!.HasCollection));
+    // What a fake stores or a mock returns may be the only object of its class, and is data all the same. A service that only a
+    // double reaches has a collection, or the double can call it: through a delegate, or an interface of the program.
+    private static bool IsDataOfDouble(TypeFacts type, Site site)
+    {
+        if (site.Region.Kind != RegionKind.Double)
+            return false;
+
+        bool mayBeCalled = site.IsInCallback || (type.Holder!.HasOwnInterface && !site.IsElement);
+        return !type.IsOfProgram || !(type.Holder!.HasCollection || mayBeCalled);
+    }
 
     private Placement? PlaceByRole(object value, TypeFacts type, Region region)
     {
@@ -141,4 +150,9 @@ internal readonly record struct Site(Region Region, TypeFacts? Parent)
 {
     /// <summary>Whether the reference is in an array, or in a node of a library's collection.</summary>
     public bool IsElement => Parent is { IsArray: true } or { Role: ObjectRole.Storage };
+
+    /// <summary>Whether it is the target of a delegate, or a lambda of the program has captured it.</summary>
+    public bool IsInCallback =>
+        Parent is { Role: ObjectRole.Delegate }
+        || (Parent is { IsOfProgram: true } && HolderNames.IsGenerated(Parent.Type));
 }

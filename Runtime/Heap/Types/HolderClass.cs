@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 
 namespace MemTrace;
@@ -8,11 +9,13 @@ namespace MemTrace;
 /// <param name="HasCollection">Whether one of them is a collection.</param>
 /// <param name="IsInner">Whether it is a part of what holds it. It then names a row only if no field above it can.</param>
 /// <param name="IsCache">Whether it has its bytes before other holders.</param>
+/// <param name="HasOwnInterface">Whether it implements an interface of the program.</param>
 internal sealed record HolderClass(
     (string Name, bool IsCollection)[] Fields,
     bool HasCollection,
     bool IsInner,
-    bool IsCache
+    bool IsCache,
+    bool HasOwnInterface
 )
 {
     private const int MaxWithCollection = 16;
@@ -23,6 +26,7 @@ internal sealed record HolderClass(
     /// <summary>Null unless it is a class that the user has written.</summary>
     /// <param name="type">The class.</param>
     /// <param name="fields">Its fields that have references.</param>
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Nothing calls an interface that is trimmed.")]
     public static HolderClass? Of(Type type, FieldInfo[] fields)
     {
         if (type.IsArray || type.IsValueType || HolderNames.IsGenerated(type) || !Assemblies.IsOwn(type))
@@ -34,7 +38,8 @@ internal sealed record HolderClass(
             Array.ConvertAll(fields, field => (HolderNames.OfField(field, type), IsCollection(field.FieldType))),
             contents.Any(IsCollection),
             IsInner: wrapsOneCollection || type.IsNested || IsCollection(type),
-            CacheClasses.Includes(type)
+            CacheClasses.Includes(type),
+            Array.Exists(type.GetInterfaces(), Assemblies.IsOwn)
         );
     }
 
