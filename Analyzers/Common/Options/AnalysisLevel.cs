@@ -24,7 +24,7 @@ internal sealed record AnalysisLevel(string Name)
         WarnsOfEncodings = true,
     };
 
-    private static readonly AnalysisLevel s_level10 = s_level09 with { Name = "1.0" };
+    private static readonly AnalysisLevel s_level10 = s_level09 with { Name = "1.0", FindsEvictedEntries = true };
 
     /// <summary>Oldest first.</summary>
     public static readonly ImmutableArray<AnalysisLevel> All = [Default, s_level09, s_level10];
@@ -48,6 +48,9 @@ internal sealed record AnalysisLevel(string Name)
 
     /// <summary>An annotation line that could not be decoded is always MT4001. Otherwise it can be MT4002, as a missing member is.</summary>
     public bool WarnsOfEncodings { get; private init; }
+
+    /// <summary>An eviction is any code that takes an entry out of a cache's storage. Otherwise it is known only by its subtraction.</summary>
+    public bool FindsEvictedEntries { get; private init; }
 
     /// <summary>Null if there is no such level.</summary>
     public static AnalysisLevel? Named(string? name) =>

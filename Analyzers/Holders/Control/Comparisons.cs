@@ -77,7 +77,8 @@ internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?
             ? isAbove(limit.ConstantValue.Value)
             : limit is IConversionOperation conversion && IsBelow(conversion.Operand);
 
-    private static bool? Compare(BinaryOperatorKind relation, bool leftIsGreater) =>
+    /// <summary>The value of a comparison of two numbers that differ. Null for any other operator.</summary>
+    public static bool? Compare(BinaryOperatorKind relation, bool leftIsGreater) =>
         relation switch
         {
             BinaryOperatorKind.Equals => false,

@@ -30,7 +30,7 @@ internal sealed class EvictionGuards(
             .. evictions
                 .Calls.Select(call => call.Caller)
                 .Where(caller => evictions.IsInside(caller.Symbol) && !evictions.Inserters.Contains(caller))
-                .Union(evictions.Subtractors)
+                .Union(evictions.Evictors)
                 .Where(code => !code.Symbol.IsDisposal()),
         ];
 

@@ -5,13 +5,13 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
-/// <summary>The code of one cache that takes entries out of its storage and subtracts them.</summary>
+/// <summary>The code of one cache that takes entries out of its storage.</summary>
 internal sealed class Evictions(
     List<AccessSlot> storage,
+    IEnumerable<FlowFunction> evictors,
     FlowGraph graph,
     Caches caches,
-    Removals removals,
-    FieldCounts fields
+    Removals removals
 )
 {
     /// <summary>How many calls above the cache a condition for its eviction is looked for.</summary>
@@ -19,12 +19,12 @@ internal sealed class Evictions(
 
     public List<AccessSlot> Storage => storage;
 
-    /// <summary>The functions that subtract. After a disposal, nothing uses the cache or its counter.</summary>
-    public List<FlowFunction> Subtractors =>
-        field ??= [.. storage.SelectMany(fields.SubtractorsOf).Distinct().Where(code => !code.Symbol.IsDisposal())];
+    /// <summary>The functions that evict. After a disposal, nothing uses the cache or its counter.</summary>
+    public List<FlowFunction> Evictors =>
+        field ??= [.. evictors.Distinct().Where(code => !code.Symbol.IsDisposal())];
 
-    /// <summary>The calls that lead to a subtractor, in the cache and above it.</summary>
-    public List<FlowCall> Calls => field ??= CallsAbove(Subtractors);
+    /// <summary>The calls that lead to an evictor, in the cache and above it.</summary>
+    public List<FlowCall> Calls => field ??= CallsAbove(Evictors);
 
     /// <summary>The functions that put an entry into the storage.</summary>
     public HashSet<FlowFunction> Inserters =>
@@ -32,12 +32,12 @@ internal sealed class Evictions(
             .. storage.SelectMany(graph.ValuesOf).Select(value => value.Function).Where(code => !code.IsConstructor),
         ];
 
-    /// <summary>Whether some call into the cache subtracts an entry, and removes nothing from another of its collections.</summary>
+    /// <summary>Whether some call into the cache evicts an entry, and removes nothing from another of its collections.</summary>
     public bool CanLeaveEntryIn(AccessSlot collection)
     {
         var replacers = graph.UsesOf(collection, EdgeKind.Write).Select(write => write.Function);
         HashSet<FlowFunction> removers = [.. removals.PossibleRemoversOf(collection), .. replacers];
-        var unaware = Graphs.Closure(Subtractors.Where(IsUnaware), code => CallersInside(code).Where(IsUnaware));
+        var unaware = Graphs.Closure(Evictors.Where(IsUnaware), code => CallersInside(code).Where(IsUnaware));
         return unaware.Exists(IsEntryPoint);
 
         bool IsUnaware(FlowFunction code) => !WithHelpers(code).Exists(removers.Contains);

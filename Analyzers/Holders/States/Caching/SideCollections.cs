@@ -16,14 +16,29 @@ internal sealed class SideCollections(
     StoreIndex stores,
     Removals removals,
     CountTable counts,
-    FieldCounts fields
+    FieldCounts fields,
+    EvictionTargets targets
 )
 {
     private readonly Dictionary<AccessSlot, Standing> _standings = [];
+    private readonly Dictionary<Chain, Target?> _targets = [];
 
     /// <summary>Whether the cache's count may end, or never begins, while the holder has the bytes.</summary>
     public bool NeedsOwnCount(Chain chain) =>
-        HasBuffers(chain) && !ComesFromOtherHolder(chain) && (IsOwnCopy(chain) || StandingOf(chain).MayOutlive);
+        HasBuffers(chain)
+        && !ComesFromOtherHolder(chain)
+        && (IsOwnCopy(chain) || StandingOf(chain).MayOutlive || targets.EvictionOf(chain) is not null);
+
+    /// <summary>What the holder is, if it gets an evicted entry, or keeps one after an eviction that subtracts nothing. Otherwise null.</summary>
+    public Target? TargetOf(Chain chain) =>
+        _targets.GetOrCompute(chain, _ =>
+            graph.Projects.Level.FindsEvictedEntries
+            && caches.CacheAtStartOf(chain) is { } cache
+            && NeedsOwnCount(chain)
+            && (targets.EvictionOf(chain) is not null || (StandingOf(chain).MayOutlive && !targets.CountsBytes(cache)))
+                ? targets.Judge(chain)
+                : null
+        );
 
     /// <summary>
     /// <c>_entries.Add(index, entry); _toApply.Enqueue(entry);</c>: the values that go into the storage, and into a collection that may
@@ -49,13 +64,20 @@ internal sealed class SideCollections(
     public SyntaxNode? GuardOf(Chain chain)
     {
         // _bytes -= old.Length; _withdrawn[id] = old; no guard protects an entry that is subtracted on its way in.
-        var isSubtractedAlready = IsLookupTable(chain.Arrival.Field) && fields.MayEnd(chain);
-        return NeedsOwnCount(chain) && !isSubtractedAlready ? StandingOf(chain).Guard : null;
+        var isSubtractedAlready = targets.FreeLists.IsLookupTable(chain.Arrival.Field) && fields.MayEnd(chain);
+        return NeedsOwnCount(chain) && !isSubtractedAlready && targets.EvictionOf(chain) is null ? StandingOf(chain).Guard : null;
     }
 
     /// <summary>Whether the holder is no free list: it has a new copy, an entry that is still cached, or one that is looked up later.</summary>
     public bool IsKeptForItsContent(Chain chain) =>
-        NeedsOwnCount(chain) && (IsOwnCopy(chain) || !LeavesStorage(chain) || IsLookupTable(chain.Arrival.Field));
+        TargetOf(chain) is not null || NeedsOwnCount(chain) && (IsOwnCopy(chain) || !LeavesStorage(chain) || targets.FreeLists.IsLookupTable(chain.Arrival.Field));
+
+    /// <summary>Whether the holder gets evicted entries, and cannot be the store behind the cache, because nothing looks them up there.</summary>
+    public bool IsQueueOfEvicted(Chain chain) =>
+        targets.EvictionOf(chain) is not null
+        && !caches.Storage.Contains(chain.Arrival.Field!)
+        && !ValueShape.IsDictionary(chain.Arrival.Field!.Type!)
+        && chain.Arrival.Field.Type is not IArrayTypeSymbol;
 
     private List<Node> ObjectsIn(AccessSlot collection) =>
         Graphs.Closure(graph.UsesOf(collection, EdgeKind.Load).SelectMany(read => read.To.Insertions()), value =>
@@ -67,12 +89,6 @@ internal sealed class SideCollections(
         || caches
             .StorageBeside(chain.Arrival)
             .Exists(storage => chain.Functions.Any(code => removals.Removes(code, storage)));
-
-    /// <summary>A dictionary of lists may have free buffers by their size.</summary>
-    private bool IsLookupTable(AccessSlot? holder) =>
-        holder?.Type is { } type
-        && ValueShape.IsDictionary(type)
-        && graph.Shapes.Of(type).Parts is [{ Parts: [_, { HasCollection: false }] }];
 
     /// <summary>Where strings are the payload, most of them are keys and names.</summary>
     private bool HasBuffers(Chain chain) =>
@@ -102,7 +118,7 @@ internal sealed class SideCollections(
     {
         if (caches.IsInEntry(collection) || caches.StorageBeside(collection) is not [_, ..] storage)
             return default;
-        var evictions = new Evictions(storage, graph, caches, removals, fields);
+        var evictions = EvictionsFrom(storage, collection);
         if (!evictions.CanLeaveEntryIn(collection))
             return default;
 
@@ -112,6 +128,24 @@ internal sealed class SideCollections(
             .Except(evictions.Calls.Select(eviction => eviction.Syntax));
         var guard = new EvictionGuards(evictions, collection, graph, caches, removals, fields).First();
         return new(MayOutlive: true, guard, outerSubtractions.FirstOrDefault());
+    }
+
+    /// <summary>Where a cache counts its bytes, an entry is evicted when it is subtracted. Until then, the counter has it.</summary>
+    private Evictions EvictionsFrom(List<AccessSlot> storage, AccessSlot side)
+    {
+        var evictors = storage.SelectMany(fields.SubtractorsOf).ToList();
+        if (evictors is [] && graph.Projects.Level.FindsEvictedEntries)
+            evictors = [.. storage.Where(targets.Entries.HasEntries).Where(SharesEntries).SelectMany(removals.Of)];
+        return new(storage, evictors, graph, caches, removals);
+
+        // The list of one segment does not have the entries of another, although it may get those that leave it.
+        bool SharesEntries(AccessSlot entries) =>
+            ObjectsIn(side).Intersect(ObjectsIn(entries)).Any()
+            || stores.FromStorage.Exists(store =>
+                store.Arrival.Field == side
+                && ((SourceScope)store.Start).Storage == entries
+                && targets.EvictionOf(store) is null
+            );
     }
 
     /// <param name="MayOutlive">Some eviction removes nothing from the collection.</param>

@@ -61,7 +61,7 @@ internal sealed class StorageExits(
     {
         if (chain is not { StartsAtStorage: true, Arrival.Field: { } field } || fields.MayEnd(chain) || Leaves(chain))
             return null;
-        var cache = CacheAtStartOf(chain);
+        var cache = caches.CacheAtStartOf(chain)!;
         var call = chain.Links.FirstOrDefault(link =>
             link is { Role: LinkRole.Call, Call: { IsConstructor: false } other }
             && IsIn(cache, link)
@@ -80,7 +80,7 @@ internal sealed class StorageExits(
     /// <summary><c>_bytes -= old.Length; _free.Push(old);</c></summary>
     public bool MayBeFreeList(Chain chain) =>
         chain is { StartsAtStorage: true, Arrival.Field: { } list }
-        && SymbolFacts.Same(caches.CacheOf(list), CacheAtStartOf(chain))
+        && SymbolFacts.Same(caches.CacheOf(list), caches.CacheAtStartOf(chain))
         && removals.IsEverEmptied(list);
 
     /// <summary><c>cache.Removed += page => _index.Remove(page.Id);</c>: a handler that gets the cache's entries removes from the holder.</summary>
@@ -89,7 +89,7 @@ internal sealed class StorageExits(
         if (chain.Arrival.Field is not { } index || chain.Payload.IsCopy || chain.Start is not SourceScope start)
             return null;
         return (
-            from handler in graph.HandlersOf(start.Storage is null ? start.Source.Cache : CacheAtStartOf(chain))
+            from handler in graph.HandlersOf(start.Storage is null ? start.Source.Cache : caches.CacheAtStartOf(chain)!)
             where !chain.Functions.Contains(handler)
             from code in handler.Calls.SelectMany(graph.Dispatch.TargetsOf).Select(graph.FunctionOf).Prepend(handler)
             from removal in removals.In(code, index)
@@ -100,7 +100,7 @@ internal sealed class StorageExits(
     /// <summary>Whether an entry gets to code outside of its cache as a result, or as the argument of an event or a callback.</summary>
     private bool Leaves(Chain chain)
     {
-        var cache = CacheAtStartOf(chain);
+        var cache = caches.CacheAtStartOf(chain)!;
         var moves = chain.Links.Where(link => link.Role != LinkRole.Origin).ToList();
         var isReturned = moves.Exists(link =>
             link is { Role: LinkRole.Start or LinkRole.Return, Step.CalleeExit: null } && !IsIn(cache, link)
@@ -119,8 +119,6 @@ internal sealed class StorageExits(
             );
         return !IsIn(cache, chain.Store) && (isReturned || isPassed || isFilledIn);
     }
-
-    private INamedTypeSymbol CacheAtStartOf(Chain chain) => caches.CacheOf(((SourceScope)chain.Start).Storage!)!;
 
     private bool IsIn(ITypeSymbol cache, Link link) => caches.IsPartOf(cache, link.Function.Symbol.ContainingType);
 }

@@ -1,0 +1,147 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Control;
+using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Decides whether the entry on a chain is evicted: it is taken out of the storage, or its slot is overwritten.</summary>
+/// <remarks>No counter plays a part. A removal counts only if it is seen to be of that very entry, because one member often moves several.</remarks>
+internal sealed class EvictedEntries(
+    FlowGraph graph,
+    Caches caches,
+    StoreIndex stores,
+    ElementRemovals removals,
+    FreeLists freeLists
+)
+{
+    private readonly Dictionary<AccessSlot, bool> _getsNewEntries = [];
+
+    /// <summary>Null if the entry stays cached, or is cached again.</summary>
+    public ElementRemoval? EvictionOf(Chain chain) =>
+        (
+            from storage in caches.CacheAtStartOf(chain) is { } cache ? StorageOf(cache, chain) : []
+            where storage != chain.Arrival.Field && !IsPromotion(storage, chain.Arrival.Field!)
+            from frame in chain.Frames
+            from field in BuffersReadBy(chain, storage).Prepend(storage)
+            from removal in removals.In(frame.Function, field)
+            where IsOnPath(removal, frame) && IsOfEntry(removal, chain) && !IsPutBack(removal, chain, frame)
+            select removal
+        ).FirstOrDefault();
+
+    /// <summary>A lender also returns from a free list, but only after it has loaded other bytes.</summary>
+    public bool HasEntries(AccessSlot storage) => freeLists.UseOf(storage).Kind == UseKind.Read;
+
+    /// <summary>Whether a collection gets entries from outside of the cache. A further segment gets only those of another.</summary>
+    public bool GetsNewEntries(AccessSlot storage) =>
+        _getsNewEntries.GetOrCompute(storage, _ =>
+        {
+            var inserted = graph.UsesOf(storage, EdgeKind.Load).SelectMany(read => read.To.Insertions());
+            return Graphs
+                .Closure(inserted, value => IsOwnField(value) ? [] : OriginsOf(value))
+                .Exists(value => HasBytes(value) && !IsOwnField(value) && !OriginsOf(value).Any());
+
+            bool IsOwnField(Node value) =>
+                value.In.Exists(edge => edge is { Kind: EdgeKind.Load, Slot.Field: not null } && IsOwn(edge.Slot));
+
+            bool IsOwn(AccessSlot field) => field.IsBeside(storage) && HasBytes(field) && HasEntries(field);
+        });
+
+    private IEnumerable<Node> OriginsOf(Node value) =>
+        value
+            .In.Select(edge => edge.From)
+            .Concat(value.Construction?.Arguments.Skip(1).OfType<Node>() ?? [])
+            .Concat(value.Function.Symbol.IsPrivateCode() ? graph.ArgumentsFor(value) : [])
+            .Concat(ResultsBehind(value))
+            .Where(origin => origin.Shape.Kind == ShapeKind.Any || HasBytes(origin));
+
+    private IEnumerable<Node> ResultsBehind(Node value) =>
+        value.ResultOf is var (call, port) && call.Method.IsPrivateCode()
+            ? graph.Dispatch.TargetsOf(call).Select(helper => graph.FunctionOf(helper).Outputs[port]).OfType<Node>()
+            : [];
+
+    private bool HasBytes(Node value) => graph.Shapes.Has(value.Shape, ShapeKind.Bytes);
+
+    private bool HasBytes(AccessSlot field) => graph.Shapes.Has(graph.Shapes.Of(field.Type!), ShapeKind.Bytes);
+
+    /// <summary>The collections that the cache lends from, also inside a collection class that the chain reads.</summary>
+    private IEnumerable<AccessSlot> StorageOf(INamedTypeSymbol cache, Chain chain) =>
+        caches
+            .Storage.Select(stored => stored.Key)
+            .Where(storage => caches.IsCollection(storage) && !caches.IsInEntry(storage))
+            .Where(storage => SymbolFacts.Same(caches.CacheOf(storage), cache) || Reads(chain, storage))
+            .Where(HasEntries);
+
+    /// <summary><c>_victims.Remove(id, out var page); _pages[id] = page;</c> caches the entry again.</summary>
+    private bool IsPromotion(AccessSlot from, AccessSlot to) =>
+        caches.Storage.Contains(to) && HasEntries(to) && GetsNewEntries(to) && !GetsNewEntries(from);
+
+    /// <summary>In <c>var old = frame.Data; frame.Data = page;</c>, the frame stays in its storage, and its buffer is the slot.</summary>
+    private static IEnumerable<AccessSlot> BuffersReadBy(Chain chain, AccessSlot storage) =>
+        from load in LoadsOf(chain)
+        where load.To.Shape.IsBuffer && load.Slot != storage
+        select load.Slot;
+
+    private static IEnumerable<Edge> LoadsOf(Chain chain) =>
+        chain
+            .Links.Where(link => link.Role != LinkRole.Origin)
+            .Select(link => link.Step.Edge)
+            .OfType<Edge>()
+            .Where(edge => edge is { Kind: EdgeKind.Load, Slot.Field: not null });
+
+    private static bool Reads(Chain chain, AccessSlot field) =>
+        (chain.Start as SourceScope)?.Storage == field || LoadsOf(chain).Any(load => load.Slot == field);
+
+    /// <summary>A removal that only may follow the store is the eviction of an entry that was cached when it was stored.</summary>
+    private static bool IsOnPath(ElementRemoval removal, Link frame) =>
+        removal.Syntax.Contains(frame.Syntax)
+        || frame.Syntax.Contains(removal.Syntax)
+        || frame.Function.Control.IsBefore(removal.Syntax, frame.Syntax)
+        || frame.Function.PathSearchFor([removal.Syntax]).AlwaysFollows(frame.Syntax);
+
+    private static bool IsOfEntry(ElementRemoval removal, Chain chain)
+    {
+        var (code, control) = (removal.Function.Code, removal.Function.Control);
+        var links = chain.Links.Where(link => link.Function == removal.Function).ToList();
+        var reads = links.TakeWhile(link => link.Step.Payload.Write is null).ToList();
+
+        // _pages.Remove(id, out var page) gives the entry that it removes.
+        if (reads.Exists(link => link.Syntax == removal.Syntax && link.Role != LinkRole.Call))
+            return true;
+
+        // After _pages[id] = page, a read gives the new entry.
+        var isReadFirst = reads is [var first, ..] && !control.IsBefore(removal.Syntax, first.Syntax);
+        if (removal.Selectors is [])
+            return isReadFirst && Reads(chain, removal.Field);
+        return (isReadFirst || !removal.Overwrites) && removal.Selectors.Exists(key => IsFromEntry(key) || IsRead(key));
+
+        // _pages.Remove(victim.Id)
+        bool IsFromEntry(IOperation key) =>
+            code.InputsOf(key)
+                .Exists(input =>
+                    reads.Exists(link =>
+                        link.Syntax == input.Syntax && link.Role != LinkRole.Start
+                        || (link.Step.Node.Variable is { } held && SymbolFacts.Same(held, Definitions.VariableOf(input)))
+                    )
+                );
+
+        // var page = _pages[id]; _pages.Remove(id);
+        bool IsRead(IOperation key) =>
+            reads
+                .SelectMany(link => ElementRemovals.SelectorsOf(code.OperationOf(link.Syntax)))
+                .Any(other => code.AreAlike(key, other));
+    }
+
+    /// <summary>An entry that is put back still loses the buffer which is overwritten in it.</summary>
+    private bool IsPutBack(ElementRemoval removal, Chain chain, Link frame) =>
+        !chain.Payload.IsCopy
+        && caches.IsCollection(removal.Field)
+        && !LoadsOf(chain).Any(load => load.To.Shape.IsBuffer && removals.In(frame.Function, load.Slot!) is not [])
+        && stores
+            .SiblingsOf(chain)
+            .Where(other => other.Arrival.Field == removal.Field)
+            .SelectMany(other => other.Frames)
+            .Any(back => back.Function == frame.Function && !frame.Function.Control.AreExclusive(back.Syntax, frame.Syntax));
+}

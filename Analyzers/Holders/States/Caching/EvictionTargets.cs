@@ -1,0 +1,121 @@
+using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Graph;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.States;
+
+/// <summary>Decides whether a collection that has evicted entries is still a part of the cache.</summary>
+/// <remarks>An evicted entry is dangling wherever it waits, also in the cache's class and where the lender returns from.</remarks>
+internal sealed class EvictionTargets
+{
+    private readonly FlowGraph _graph;
+    private readonly Caches _caches;
+    private readonly StoreIndex _stores;
+    private readonly CountTable _counts;
+    private readonly FieldCounts _fields;
+    private readonly HolderGrowth _growth;
+    private readonly ElementRemovals _removals;
+    private readonly EntryLimits _limits;
+    private readonly Dictionary<Chain, ElementRemoval?> _evictions = [];
+    private readonly Dictionary<ISymbol, bool> _countsBytes = new(SymbolEqualityComparer.Default);
+
+    public EvictionTargets(FlowGraph graph, Caches caches, StoreIndex stores, CountTable counts, FieldCounts fields, HolderGrowth growth)
+    {
+        (_graph, _caches, _stores, _counts, _fields, _growth) = (graph, caches, stores, counts, fields, growth);
+        _removals = new(graph);
+        _limits = new(graph, _removals);
+        FreeLists = new(graph, _removals);
+        Entries = new(graph, caches, stores, _removals, FreeLists);
+    }
+
+    public FreeLists FreeLists { get; }
+
+    public EvictedEntries Entries { get; }
+
+    /// <summary>The code that evicts the entry which a chain brings into a collection. Null at the levels that know only subtractions.</summary>
+    public ElementRemoval? EvictionOf(Chain chain) =>
+        _graph.Projects.Level.FindsEvictedEntries && IsIntoCollection(chain)
+            ? _evictions.GetOrCompute(chain, Entries.EvictionOf)
+            : null;
+
+    /// <param name="chain">It brings an entry that is evicted, on its way or later.</param>
+    public Target Judge(Chain chain)
+    {
+        var (holder, cache) = (chain.Arrival.Field!, _caches.CacheAtStartOf(chain)!);
+        var use = FreeLists.UseOf(holder);
+        var countsBytes = CountsBytes(cache);
+        var mayBeFreeList = use.Kind != UseKind.Read && !chain.Payload.IsCopy;
+
+        if (mayBeFreeList && use.Kind == UseKind.Overwritten)
+            return new(TargetKind.FreeList, use.Syntax);
+        if (countsBytes && IsStillCounted(chain))
+            return new(TargetKind.StillCounted, null);
+        if (!countsBytes && _limits.Of(chain) is { } limit)
+            return new(TargetKind.Limited, limit);
+        if (mayBeFreeList)
+            return new(TargetKind.PossibleFreeList, use.Syntax);
+        if (!countsBytes && _limits.PossibleOf(chain) is { } possibleLimit)
+            return new(TargetKind.PossiblyLimited, possibleLimit);
+        return ReturnOf(chain) is { } back ? new(TargetKind.PossiblyPinned, back) : new(TargetKind.Holder, null);
+    }
+
+    /// <summary>Whether a new entry is added to a count. The count of a queue of evicted entries does not make the cache count.</summary>
+    public bool CountsBytes(INamedTypeSymbol cache) =>
+        _countsBytes.GetOrCompute(cache, _ =>
+            (
+                from storage in _caches.Storage.Select(stored => stored.Key)
+                where SymbolFacts.Same(_caches.CacheOf(storage), cache)
+                let ofOthers = _stores.FromStorage.Where(store => store.Arrival.Field != storage && !_stores.SiblingsOf(store).Any(other => other.Arrival.Field == storage))
+                    .SelectMany(_counts.Along)
+                    .Where(count => !count.IsEnd)
+                    .Select(count => count.Syntax)
+                from user in _graph.UsesOf(storage, EdgeKind.Load).Select(read => read.Function).Distinct()
+                where !_caches.IsCollection(storage) || Entries.GetsNewEntries(storage)
+                from addition in _counts.AdditionsIn(user).Except(ofOthers)
+                select addition
+            ).Any()
+        );
+
+    /// <summary>A stream that gets the bytes stands for a file.</summary>
+    private bool IsIntoCollection(Chain chain) =>
+        chain.Arrival.Field is { } holder
+        && _caches.CacheAtStartOf(chain) is not null
+        && !_graph.Shapes.Of(holder.Type!).IsBuffer
+        && !_caches.IsInEntry(holder)
+        && _growth.CanGrow(chain);
+
+    /// <summary>
+    /// The size of the entry is not subtracted on its way. Another subtraction nearby may be for it, unless the holder has one of its own.
+    /// </summary>
+    private bool IsStillCounted(Chain chain) =>
+        !chain.Payload.IsCopy
+        && !_fields.MayEnd(chain)
+        && (
+            _removals.Of(chain.Arrival.Field!).Any(removal => _counts.Subtracts(removal.Function))
+            || _fields.SubtractorsOf(chain.Arrival.Field!) is not []
+            || !chain.Frames.Any(frame => _counts.SubtractionsIn(frame.Function).Any(subtraction => !frame.Function.Control.AreExclusive(subtraction, frame.Syntax)))
+        );
+
+    /// <summary><c>Pin(id)</c> and <c>Unpin(id)</c>: the entry leaves while there is room for it, and the holder puts entries back.</summary>
+    private SyntaxNode? ReturnOf(Chain chain) =>
+        EvictionOf(chain) is { } eviction && !_limits.MakesRoom(eviction)
+            ? _stores.FromStorage.FirstOrDefault(back => back.Arrival.Field == eviction.Field && back.Start is Solving.SourceScope start && start.Storage == chain.Arrival.Field)?.Store.Syntax
+            : null;
+}
+
+/// <param name="Kind">What a collection of evicted entries is.</param>
+/// <param name="Evidence">The code that shows it.</param>
+internal sealed record Target(TargetKind Kind, SyntaxNode? Evidence);
+
+internal enum TargetKind
+{
+    /// <summary>It needs a count, as any other holder does.</summary>
+    Holder,
+    FreeList,
+    StillCounted,
+    Limited,
+    PossibleFreeList,
+    PossiblyLimited,
+    PossiblyPinned,
+}
