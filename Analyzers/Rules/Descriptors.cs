@@ -64,7 +64,7 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT1011UncountedCollection = Create(
         "MT1011", RuleCategory.Reporting, "Collection of buffers is not counted",
-        "'{0}' ({1}) can grow, and nothing counts its bytes. Add their size to a [CountsMemory] counter or a trace at each insertion, and subtract it at each removal. To accept a deliberate collection, suppress MT1011 here.",
+        "'{0}' ({1}) can grow, and nothing counts its bytes. Add their size to a [CountsMemory] counter or a trace at each insertion, and subtract it at each removal{2}. To accept a deliberate collection, suppress MT1011 here.",
         "A collection of buffers uses memory that no trace shows, wherever its bytes come from. This rule runs only with MemTraceBufferCollections.");
 
     public static readonly DiagnosticDescriptor MT2001NotReleasedOnEveryPath = Create(
@@ -171,8 +171,8 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT5002AnalysisStopped = Create(
         "MT5002", RuleCategory.Undecided, "The analysis has stopped",
-        "The analysis of bytes from '{0}' has stopped at {1}: {2}. Holders behind that place are not checked. Add [LendsMemory] to a member that returns these bytes there, or set MemTraceBufferCollections. Then suppress MT5002 here.",
-        "The analysis of holders has reached one of its limits. An uncounted queue behind that place would pass the build. Below analysis level 0.9, this is MT5001.");
+        "The analysis of {0} has stopped{1}. {2}.",
+        "The analysis has reached one of its limits. A fault behind that place would pass the build. At older analysis levels, this is MT5001.");
 
     public static DiagnosticDescriptor AsWarning(DiagnosticDescriptor rule) =>
         Create(rule.Id, rule.Category, $"{rule.Title}", $"{rule.MessageFormat}", $"{rule.Description}");

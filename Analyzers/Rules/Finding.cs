@@ -73,6 +73,15 @@ internal sealed record Finding(
 
     /// <summary>Null if the bytes do not come from the runtime's cache.</summary>
     public RuntimeCalls? Calls { get; init; }
+
+    /// <summary>The paths of the member have used up their budget.</summary>
+    public bool IsOutOfBudget { get; init; }
+
+    /// <summary>A counter is undecided because a subtracted element goes into another collection.</summary>
+    public bool IsLeftover { get; init; }
+
+    /// <summary>Further sentences for the end of the message. See <c>Acceptances.AdviceFor</c>.</summary>
+    public string Advice { get; init; } = "";
 }
 
 /// <summary>Where the paths show that bytes are kept.</summary>

@@ -114,6 +114,8 @@ internal static class FindingBuilder
                 Location = (doubt.Site is SourceSite place && place.Tree == site.Tree ? place : site).Location,
                 Reason = ": " + doubt.Reason,
                 Path = [.. finding.Path.Take(1)],
+                IsOutOfBudget = doubt.Cause == Doubt.TooManyPaths,
+                IsLeftover = doubt.Kind == DoubtKind.Leftover,
             },
             _ when method?.MethodKind == MethodKind.DelegateInvoke && source?.Kind == AcquisitionKind.Parameter =>
                 finding with

@@ -24,7 +24,17 @@ internal sealed record AnalysisLevel(string Name)
         WarnsOfEncodings = true,
     };
 
-    private static readonly AnalysisLevel s_level10 = s_level09 with { Name = "1.0", FindsEvictedEntries = true };
+    private static readonly AnalysisLevel s_level10 = s_level09 with
+    {
+        Name = "1.0",
+        FindsEvictedEntries = true,
+        ShowsCreatorOfCollection = true,
+        FollowsAsyncCasts = true,
+        WarnsOfBudgets = true,
+        BoundsRetries = true,
+        ChecksGaugedNumbers = true,
+        FindsDoubledDifferences = true,
+    };
 
     /// <summary>Oldest first.</summary>
     public static readonly ImmutableArray<AnalysisLevel> All = [Default, s_level09, s_level10];
@@ -51,6 +61,24 @@ internal sealed record AnalysisLevel(string Name)
 
     /// <summary>An eviction is any code that takes an entry out of a cache's storage. Otherwise it is known only by its subtraction.</summary>
     public bool FindsEvictedEntries { get; private init; }
+
+    /// <summary>The finding for a collection in several fields is at the one that creates it. Otherwise it is at each that is stored through.</summary>
+    public bool ShowsCreatorOfCollection { get; private init; }
+
+    /// <summary><c>Cast</c> and <c>OfType</c> pass payload on in an asynchronous query too. The other operators do so by their signatures.</summary>
+    public bool FollowsAsyncCasts { get; private init; }
+
+    /// <summary>A member whose paths use up their budget gets MT5002. Otherwise it gets MT5001.</summary>
+    public bool WarnsOfBudgets { get; private init; }
+
+    /// <summary>A member whose retry loop uses up its budget is explored again, with calls that fail only once.</summary>
+    public bool BoundsRetries { get; private init; }
+
+    /// <summary>A number that a gauge returns is compared with its collection, as a <c>[CountsMemory]</c> counter is.</summary>
+    public bool ChecksGaugedNumbers { get; private init; }
+
+    /// <summary>A counter that adds the difference of a replacement twice gets MT2008. Otherwise it can get MT5001.</summary>
+    public bool FindsDoubledDifferences { get; private init; }
 
     /// <summary>Null if there is no such level.</summary>
     public static AnalysisLevel? Named(string? name) =>

@@ -182,6 +182,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 IsShared = collection => MayOverlapItself(method) && CountingTypes.IsShared(type, collection, context),
                 Recodes = CountingTypes.Recodes,
             },
+            Level = context.Project.Level,
             Flows = users.Flows,
             Statistics = context.Project.Statistics,
             Observer = context.Project.Observer,

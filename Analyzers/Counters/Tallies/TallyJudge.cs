@@ -198,6 +198,8 @@ internal sealed class TallyJudge(
         var mayBeZero =
             FreeSizes.AreDecidedByProgram(path.State, drift)
             || (hasBothSigns && FreeSizes.MayCancel(path.Facts, drift));
+        if (culprit is null && hasBothSigns && !mayBeZero && IsDifferenceAddedTwice(drift))
+            return Fault(first!, measure, "the difference between the new and the old size is added twice");
         if (culprit is null || isNoSize || mayBeZero)
             return Unclear(
                 update,
@@ -213,6 +215,10 @@ internal sealed class TallyJudge(
             ? new(MismatchKind.Disagreement, update, path.Node, "the insertions disagree about the size of an element")
             : Fault(culprit, measure);
     }
+
+    /// <summary>The drift is what was counted beyond the real change. So it is half of the counted amount if that has the change twice.</summary>
+    private bool IsDifferenceAddedTwice(Value drift) =>
+        path.Explorer.Options.Level.FindsDoubledDifferences && _tally.Counted.Equals(drift.Times(2));
 
     /// <summary>An element leaves with its stored cost, and its payload enters another collection with its length. The two may be equal.</summary>
     private bool MayKeepSizeInMove(ElementChange removal, Measure measure, Value drift) =>

@@ -24,6 +24,7 @@ internal sealed class HolderRelocation(FileEdits edits, SymbolMap symbols)
         {
             Symbol = Move(holder.Symbol),
             Location = Move(holder.Location),
+            Names = [.. holder.Names.Select(fields => ImmutableArray.CreateRange(fields, Move))],
             Stores = [.. holder.Stores.Select(Move)],
         };
 

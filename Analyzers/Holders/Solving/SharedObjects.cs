@@ -63,7 +63,8 @@ internal sealed class SharedObjects(FlowGraph graph)
         from other in starts.SelectMany(InjectedLike)
         select (other, content with { IsPossible = content.IsPossible || content is { Path: null, Entry: null } });
 
-    private List<Node> StartsOf(AccessSlot field) =>
+    /// <summary>The values that the object in a field starts as: its creations, and the parameters that no code passes.</summary>
+    public List<Node> StartsOf(AccessSlot field) =>
         [.. StartsOf(graph.UsesOf(field, EdgeKind.Write).Select(write => write.From), edge => edge.KeepsObject)];
 
     /// <summary>The field may have the object itself, or a collection of such objects.</summary>

@@ -5,6 +5,8 @@ namespace MemTrace.Analyzers.Paths.Domain;
 /// <summary>Where and why the analysis stopped being exact. The reason is only for people: code asks for the kind.</summary>
 internal sealed record Doubt(Site? Site, Reason Cause, DoubtKind Kind = DoubtKind.NotModeled)
 {
+    public static readonly Reason TooManyPaths = Remedy.SplitMember.For("the member has too many paths");
+
     private static readonly Reason s_valueNotKept = Remedy.SplitMember.For(
         "the member has too many paths to keep this value"
     );
@@ -27,8 +29,7 @@ internal sealed record Doubt(Site? Site, Reason Cause, DoubtKind Kind = DoubtKin
     public static Doubt ReleasedInCollection(Site? release) =>
         new(release, Remedy.ClearField.For("it stays in a collection after its release, and may be used again"));
 
-    public static Doubt OutOfBudget(Site member) =>
-        new(member, Remedy.SplitMember.For("the member has too many paths"), DoubtKind.OutOfBudget);
+    public static Doubt OutOfBudget(Site member) => new(member, TooManyPaths, DoubtKind.OutOfBudget);
 }
 
 internal enum DoubtKind
@@ -67,4 +68,7 @@ internal enum DoubtKind
 
     /// <summary>A counter is compared with nothing.</summary>
     IdleCounter,
+
+    /// <summary>A subtracted element goes into a collection that no counter measures.</summary>
+    Leftover,
 }

@@ -105,7 +105,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             method.IsDisposal()
             && method
                 .ContainingType.GetMembers()
-                .Any(member => !member.IsStatic && context.Contracts.For(member).Counts)
+                .Any(member => !member.IsStatic && context.IsCounter(member))
         )
             Emit(OpCode.Recount, [Const(0), Const(0)]);
         var receiver =

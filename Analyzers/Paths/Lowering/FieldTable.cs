@@ -89,7 +89,7 @@ internal sealed class FieldTable(LoweringContext context)
             Lends = context.Contracts.For(member).Lends,
             IsLinkTo = entry => new EntryLinks(context, ((SourceType)entry).Symbol).Contains(member),
 
-            IsCounter = context.Contracts.For(member).Counts,
+            IsCounter = context.IsCounter(member),
             IsStatistic = context.Contracts.HasReports && NumericTypes.IsNumeric(type) && IsOnlyWritten(member),
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),
             Range = member.IsLibrary() ? ModelTable.Shipped.RangeOf(member.ContainingType.Name, name) : Interval.All,

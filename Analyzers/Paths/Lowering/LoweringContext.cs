@@ -59,6 +59,11 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
         : _types.TryGetValue(type, out var known) ? known
         : _types[type] = new(type, this);
 
+    /// <summary>A number that a gauge returns is a counter only for its own check. It reports no copy.</summary>
+    public bool IsCounter(ISymbol? member) =>
+        Contracts.For(member).Counts
+        || (IsForCounter && member is not null && project.GaugedCounters.Contains(member.OriginalDefinition));
+
     /// <summary>A written attribute wins.</summary>
     public PortionContract? OwnershipOf(ISymbol member) =>
         Contracts.For(member).Owns

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Execution;
 using Microsoft.CodeAnalysis;
@@ -6,13 +7,19 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Paths.Lowering;
 
 /// <summary>One compilation, with what all its analyses share. Thread-safe.</summary>
-internal sealed class Project(Compilation compilation, MemoryContracts contracts)
+internal sealed class Project(Compilation compilation, MemoryContracts contracts, AnalysisLevel level)
 {
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
 
     public Compilation Compilation => compilation;
 
     public MemoryContracts Contracts => contracts;
+
+    public AnalysisLevel Level => level;
+
+    /// <summary>The numbers without an attribute that are checked as counters, because a gauge returns them.</summary>
+    public HashSet<ISymbol> GaugedCounters =>
+        field ??= level.ChecksGaugedNumbers ? GaugedNumbers.In(compilation, ModelOf) : [];
 
     public Statistics Statistics { get; } = new();
 

@@ -237,7 +237,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         && context.Contracts.For(parameter.ContainingSymbol) == MemberContract.None;
 
     private bool IsCounter(IOperation value) =>
-        context.Contracts.For((value as IMemberReferenceOperation)?.Member).Counts;
+        context.IsCounter((value as IMemberReferenceOperation)?.Member);
 
     /// <summary>An element stands for its collection.</summary>
     private static ISymbol? VariableOf(IOperation? value) =>

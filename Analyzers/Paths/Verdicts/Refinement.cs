@@ -77,7 +77,14 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
             : new FullRefinement(inquiry, first, options.Steps).Refine();
         outcome.Attempts.AddRange(inquiry.Attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
-        return outcome;
+
+        // Each further attempt of a retry loop multiplies the paths by those of its handler.
+        var spinsInRetries = outcome.RanOutOfBudget && outcome.Runs[0].Effort.HasRepeatedFailure;
+        if (!spinsInRetries || !options.Level.BoundsRetries || options.FailsOnce)
+            return outcome;
+        var bounded = Explore(entry, member, options with { FailsOnce = true }, isWanted);
+        bounded.Attempts.InsertRange(0, outcome.Attempts);
+        return bounded.Faults >= outcome.Faults ? bounded : outcome;
     }
 
     /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless they are costly.</summary>

@@ -131,6 +131,16 @@ internal sealed class GroupCheck
                 return verdicts.Select(verdict => verdict.InOwnCode(type)).OfType<Verdict>();
             });
         }
+
+        // A gauge may show anything, such as native memory. Its number is a counter only if it measures a collection.
+        Collect(type, null, SourceSite.Of(type)!, () =>
+            from number in CountingTypes.GaugedNumbersOf(type, Context)
+            let checks = Counters.Of(type, number)
+            from verdict in checks.Measured.Count > 0 ? checks.Verdicts(Counters.IsMeasured) : []
+            let own = verdict.InOwnCode(type)
+            where own is not null
+            select own
+        );
     }
 
     private void Collect(INamedTypeSymbol type, MemberCheck? check, Site site, Func<IEnumerable<Verdict>> decide)

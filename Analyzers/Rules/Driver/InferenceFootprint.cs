@@ -77,6 +77,7 @@ internal sealed class InferenceFootprint
             .Types(group, context)
             .Any(type =>
                 CountingTypes.CountersOf(type, context).Any()
+                || CountingTypes.GaugedNumbersOf(type, context).Any()
                 || entries.BorrowersIn(type).Any()
                 || DroppedOwners.CollectionsOf(type, context).Any()
             );

@@ -25,6 +25,7 @@ internal sealed class AcceptedPaths(LinkedProjects projects, PathMatch paths, Ac
         return kept with
         {
             Properties = isInOwnField ? properties : paths.PartOf(kept)?.AddTo(properties) ?? properties,
+            Advice = holder is null ? "" : acceptances.AdviceFor(holder.Symbol, holder.Location),
         };
     }
 

@@ -25,7 +25,11 @@ internal sealed class CollectionFindings
         CancellationToken cancellation
     )
     {
-        (_holders, _holdersAt) = (holders, holders.Holders.ToLookup(holder => holder.Location));
+        (_holders, _holdersAt) = (holders, (
+                from holder in holders.Holders
+                from place in holder.Declarations
+                select (place, holder)
+            ).ToLookup(pair => pair.place, pair => pair.holder));
         ImmutableArray<BufferCollection> listed = [];
         Failure = Failures.Catch(() => listed = BufferCollections.In(holders.NewGraph(cancellation), projects));
         Collections = [.. listed.Select(WithVerdictOfFlows)];
@@ -50,7 +54,8 @@ internal sealed class CollectionFindings
             place.Location,
             HolderDiagnostic.PropertiesOf(HolderKind.Field, place.Symbol),
             MemberWords.Of(place.Symbol),
-            place.TypeName
+            place.TypeName,
+            _holders.Acceptances.AdviceFor(place.Symbol, place.Location)
         );
 
     public bool IsAccepted(BufferCollection place) =>
@@ -58,17 +63,16 @@ internal sealed class CollectionFindings
 
     /// <summary>Only a project above this one may see the flow to the holder, so its acceptance is enough.</summary>
     private bool IsAcceptedHolder(BufferCollection place) =>
-        _holders.Acceptances.Cover(Descriptors.MT1010UncountedHolder, place.Location, MemberPart.OfField(place.Symbol));
+        _holders.Acceptances.CoverField(place.Symbol) || _holdersAt[place.Location].Any(_holders.Acceptances.Cover);
 
-    /// <summary>A flow can show a count that is far from the collection.</summary>
+    /// <summary>A flow can show a count that is far from the collection. Only a flow shows whether evicted entries make it a holder.</summary>
     private BufferCollection WithVerdictOfFlows(BufferCollection place) =>
-        place.Verdict.State == HolderState.Uncounted
-        && _holdersAt[place.Location].FirstOrDefault() is { State: HolderState.Counted or HolderState.Cache } holder
-            ? place with
-            {
-                Verdict = holder.Stores[0].Verdict,
-            }
-            : place;
+        (place.Verdict.State, _holdersAt[place.Location].FirstOrDefault()?.Stores[0].Verdict) switch
+        {
+            (HolderState.Uncounted, { State: HolderState.Counted or HolderState.Cache } excuse) => place with { Verdict = excuse },
+            (HolderState.Cache, { State: HolderState.Uncounted, IsOfEvictedEntry: true } fault) => place with { Verdict = fault },
+            _ => place,
+        };
 
     /// <summary>An uncounted holder has MT1010, or a warning of the paths in its place.</summary>
     private bool HasOtherWarning(BufferCollection place, CancellationToken cancellation)

@@ -16,11 +16,12 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
     {
         var holders =
             from holder in found.Holders
-            where holder.Kind != HolderKind.Unchecked && target.Contains(holder.Location)
+            where holder.Kind != HolderKind.Unchecked && holder.Declarations.Any(target.Contains)
             where
                 holder.State >= HolderState.Undecided
                 || holder.Stores.Any(store => paths.About(store, cancellation).Any())
-            select MemberPart.OfHolder(holder.Kind, holder.Symbol) ?? (object)holder.Location;
+            let named = holder.Names.SelectMany(fields => fields).FirstOrDefault(field => target.Contains(field.Locations[0]))
+            select MemberPart.OfHolder(holder.Kind, named ?? holder.Symbol) ?? (object)holder.Location;
         var borrows =
             from kept in paths.FindingsIn(target.Declarations.Select(code => code.SyntaxTree), cancellation)
             where kept.Kind == FindingKind.BorrowKept && target.Contains(kept.Location) && !paths.Refutes(kept)

@@ -46,7 +46,7 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     }
 
     /// <summary><c>M:Shop.Outbox`1.Send(System.Int32)</c> gives <c>Outbox</c> and <c>Send</c>. A type has no member name.</summary>
-    private static (string Type, string Member, bool IsMethod) NamesOf(string id)
+    public static (string Type, string Member, bool IsMethod) NamesOf(string id)
     {
         // The name of an explicit implementation starts with its interface and a '#'.
         var names = id.Split('(', '~')[0].Split(':', '.').Select(name => name.Split('#')[^1].Split('`')[0]);

@@ -6,11 +6,12 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <remarks>The entry is for a <see cref="MemberPart"/>. The compiler would apply a plain one to the limits of other lenders in that member.</remarks>
 internal static class LimitEntries
 {
-    public static MemberPart? PartFor(Holder limit) =>
-        MemberPart.In(limit.Stores[0].Source.OriginalDefinition, "lender");
+    private const string Lender = "lender";
+
+    public static MemberPart? PartFor(Holder limit) => MemberPart.In(limit.Stores[0].Source.OriginalDefinition, Lender);
 
     public static bool IsOne(HolderEntry entry) =>
-        entry.IsOf(Descriptors.MT5002AnalysisStopped) && entry.Part is not null;
+        entry.IsOf(Descriptors.MT5002AnalysisStopped) && entry.Part == Lender;
 
     /// <summary>The overloads of a member are one lender, so the parameters do not matter.</summary>
     public static bool Accepts(HolderEntry entry, Holder limit) =>

@@ -26,6 +26,7 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
         CancellationToken cancellationToken
     ) =>
         GeneratedCode.Contains(finding.Location, analysis.Compilation) || analysis.IsRefuted(finding, cancellationToken)
+        || (finding.IsOutOfBudget && BuildProperties.LevelOf(analysis.Options).WarnsOfBudgets)
             ? null
             : finding;
 

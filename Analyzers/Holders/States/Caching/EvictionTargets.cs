@@ -57,7 +57,7 @@ internal sealed class EvictionTargets
             return new(TargetKind.PossibleFreeList, use.Syntax);
         if (!countsBytes && _limits.PossibleOf(chain) is { } possibleLimit)
             return new(TargetKind.PossiblyLimited, possibleLimit);
-        return ReturnOf(chain) is { } back ? new(TargetKind.PossiblyPinned, back) : new(TargetKind.Holder, null);
+        return !countsBytes && ReturnOf(chain) is { } back ? new(TargetKind.PossiblyPinned, back) : new(TargetKind.Holder, null);
     }
 
     /// <summary>Whether a new entry is added to a count. The count of a queue of evicted entries does not make the cache count.</summary>
@@ -85,17 +85,18 @@ internal sealed class EvictionTargets
         && !_caches.IsInEntry(holder)
         && _growth.CanGrow(chain);
 
-    /// <summary>
-    /// The size of the entry is not subtracted on its way. Another subtraction nearby may be for it, unless the holder has one of its own.
-    /// </summary>
+    /// <summary>No size of the entry is subtracted on its way. Nor is another amount, wherever it is stored or by the helper that removes it.</summary>
     private bool IsStillCounted(Chain chain) =>
         !chain.Payload.IsCopy
         && !_fields.MayEnd(chain)
-        && (
-            _removals.Of(chain.Arrival.Field!).Any(removal => _counts.Subtracts(removal.Function))
-            || _fields.SubtractorsOf(chain.Arrival.Field!) is not []
-            || !chain.Frames.Any(frame => _counts.SubtractionsIn(frame.Function).Any(subtraction => !frame.Function.Control.AreExclusive(subtraction, frame.Syntax)))
-        );
+        && !chain.Frames.Any(AlwaysSubtracts)
+        && !(EvictionOf(chain) is { } eviction && _counts.SubtractionsIn(eviction.Function).Contains(eviction.Syntax));
+
+    private static bool AlwaysSubtracts(Link frame)
+    {
+        var subtractions = frame.Function.PathSearchFor(frame.Function.SinksOf(SinkKind.Subtract).Select(amount => amount.Sink!.Syntax));
+        return subtractions.AlwaysPrecedes(frame.Syntax) || subtractions.AlwaysFollows(frame.Syntax);
+    }
 
     /// <summary><c>Pin(id)</c> and <c>Unpin(id)</c>: the entry leaves while there is room for it, and the holder puts entries back.</summary>
     private SyntaxNode? ReturnOf(Chain chain) =>

@@ -36,7 +36,13 @@ internal sealed class Evictions(
     public bool CanLeaveEntryIn(AccessSlot collection)
     {
         var replacers = graph.UsesOf(collection, EdgeKind.Write).Select(write => write.Function);
-        HashSet<FlowFunction> removers = [.. removals.PossibleRemoversOf(collection), .. replacers];
+        var direct = removals.PossibleRemoversOf(collection).Concat(replacers);
+
+        // The cache empties the collection of another class through the members of that class.
+        HashSet<FlowFunction> removers =
+        [
+            .. Graphs.Closure(direct, code => IsInside(code.Symbol) ? [] : removals.CallersOf(code, collection)),
+        ];
         var unaware = Graphs.Closure(Evictors.Where(IsUnaware), code => CallersInside(code).Where(IsUnaware));
         return unaware.Exists(IsEntryPoint);
 

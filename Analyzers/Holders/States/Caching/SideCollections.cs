@@ -79,6 +79,25 @@ internal sealed class SideCollections(
         && !ValueShape.IsDictionary(chain.Arrival.Field!.Type!)
         && chain.Arrival.Field.Type is not IArrayTypeSymbol;
 
+    /// <summary>
+    /// <c>budget.Live.Add(frame); _frames.Add(id, frame); bytes.CopyTo(frame.Content);</c>: the bytes are copied into an object that
+    /// the storage gets too, and each eviction takes it out of both.
+    /// </summary>
+    public bool HasOnlyPresentEntries(Chain chain)
+    {
+        if (chain is not { Arrival.Field: { } holder, Payload: { Path: not null, Write.Kind: WriteKind.Insert } })
+            return false;
+        List<AccessSlot> storage =
+        [
+            .. from other in stores.SiblingsOf(chain)
+            where stores.IsCached(other) && caches.IsStorage(other.Arrival.Field!)
+            where other.Payload.Path?.Slots.Last() == chain.Payload.Path.Slots.Last()
+            select other.Arrival.Field!,
+        ];
+        var evictors = storage.Distinct().SelectMany(removals.Of).ToList();
+        return evictors is not [] && !new Evictions(storage, evictors, graph, caches, removals).CanLeaveEntryIn(holder);
+    }
+
     private List<Node> ObjectsIn(AccessSlot collection) =>
         Graphs.Closure(graph.UsesOf(collection, EdgeKind.Load).SelectMany(read => read.To.Insertions()), value =>
             value.In.Where(edge => edge.PassesObject).Select(edge => edge.From)

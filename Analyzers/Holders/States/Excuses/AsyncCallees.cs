@@ -10,6 +10,10 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Judges an <c>await</c> by the calls that it finally waits for, at any depth.</summary>
 internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, PassedFields passed)
 {
+    /// <summary>How many calls are read for the streams of one <c>await</c>. Each path to a helper counts.</summary>
+    private const int MaxCallPaths = 500;
+
+    private readonly MemoryStreams _streams = new(graph);
     private readonly Elements _elements = new(graph.Shapes);
     private readonly Dictionary<(FlowCall, Source), bool> _usesCache = [];
     private readonly Dictionary<(FlowCall, Source), List<FlowCall>?> _finalCalls = [];
@@ -18,6 +22,32 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     public bool IsBrief(Chain wait) =>
         LocalWorkOf(wait) is { } work
         && ((passed.SourceOf(wait).IsGrowingOnly && !work.Exists(IsDelegate)) || GoesBackToCache(wait));
+
+    /// <summary>Whether it finally waits for some streams, and each is a <c>MemoryStream</c> that its flow has created, or is around one.</summary>
+    public bool WaitsOnlyForMemory(Chain wait)
+    {
+        if (WorkOf(wait) is not [_, ..] work || !work.TrueForAll(MemoryStreams.UsesOnlyStreams))
+            return false;
+
+        var (source, budget) = (passed.SourceOf(wait), MaxCallPaths);
+        return wait.Arrival.Step.Node.Sink!.AwaitedCalls.TrueForAll(call => IsInMemory(call, callers: null));
+
+        bool IsInMemory(FlowCall call, CallPath? callers) =>
+            work.Contains(call) ? _streams.AreInMemory(call, callers)
+            : FinalCallsOf(call, source) is [] || RepeatsCall(call, callers)
+                || (
+                    --budget > 0
+                    && graph
+                        .Dispatch.TargetsOf(call)
+                        .SelectMany(body => graph.FunctionOf(body).Calls)
+                        .Where(IsAsync)
+                        .All(inner => IsInMemory(inner, new(call, callers)))
+                );
+
+        // A recursive parser has passed its arguments on once by now.
+        static bool RepeatsCall(FlowCall call, CallPath? callers) =>
+            callers is not null && (callers.Call == call || RepeatsCall(call, callers.Outer));
+    }
 
     /// <summary>The call of a delegate that alone keeps an <c>await</c> from being brief. It can be a loader or a long delay.</summary>
     public SyntaxNode? UnknownDelegateOf(Chain wait) =>
@@ -32,19 +62,23 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     /// <summary>The final calls, if all are file operations or delegates, none gets the bytes, and no collection waits for them. Otherwise null.</summary>
     private List<FlowCall>? LocalWorkOf(Chain wait)
     {
-        if (wait.Arrival is not { Kind: HolderKind.Await, Step.Node.Sink: { } sink } || HasUnknownTask(sink))
+        if (WorkOf(wait) is not { } work)
             return null;
         var source = passed.SourceOf(wait);
-        var parts = sink.AwaitedCalls.ConvertAll(call => FinalCallsOf(call, source));
-        if (parts.Contains(null))
-            return null;
-
-        List<FlowCall> work = [.. parts.SelectMany(part => part!)];
         var isLocal =
             work.TrueForAll(call => IsDelegate(call) || IsOnFile(call))
             && (work is [] || !_elements.IsCollectionAt(wait))
             && !ReceiversOf(wait).Any(call => work.Contains(call) || HasOnlyStubs(call, source));
         return isLocal ? work : null;
+    }
+
+    /// <summary>The final calls of an <c>await</c>. Null if some are not known.</summary>
+    private List<FlowCall>? WorkOf(Chain wait)
+    {
+        if (wait.Arrival is not { Kind: HolderKind.Await, Step.Node.Sink: { } sink } || HasUnknownTask(sink))
+            return null;
+        var parts = sink.AwaitedCalls.ConvertAll(call => FinalCallsOf(call, passed.SourceOf(wait)));
+        return parts.Contains(null) ? null : [.. parts.SelectMany(part => part!)];
     }
 
     /// <summary>The calls without a body in sight that a task waits for outside of the cache. Null if it waits for a task of unknown origin.</summary>

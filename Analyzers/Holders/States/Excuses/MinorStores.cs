@@ -38,6 +38,10 @@ internal sealed class MinorStores(
 
     public bool IsBriefWait(Chain chain) => IsPlainAwait(chain) && callees.IsBrief(chain);
 
+    public bool IsWaitInMemory(Chain chain) => IsPlainAwait(chain) && callees.WaitsOnlyForMemory(chain);
+
+    public bool IsGrowingOnly(Chain chain) => passed.SourceOf(chain).IsGrowingOnly;
+
     /// <summary><c>_ = Task.Run(() => _queue.Enqueue(copy));</c>: the field gets the finding.</summary>
     public bool IsTaskThatStores(Chain chain) =>
         chain.Arrival.Kind == HolderKind.Task

@@ -27,12 +27,7 @@ internal sealed class FieldWatches(FlowGraph graph)
 
     private ILookup<AccessSlot, WatchCall> Calls =>
         field ??= graph
-            .Projects.Projects.SelectMany(project =>
-                TraceMembers.TypeIn(project.Compilation)?.GetMembers(TraceMembers.Watch) ?? []
-            )
-            .OfType<IMethodSymbol>()
-            .SelectMany(graph.CallsOf)
-            .Distinct()
+            .CallsOfTrace(TraceMembers.Watch)
             .Select(call => WatchCall.Of(call, graph))
             .OfType<WatchCall>()
             .Where(watch => !watch.Call.Caller.Project.IsTest || watch.IsForOwnObject)
@@ -43,9 +38,9 @@ internal sealed class FieldWatches(FlowGraph graph)
     /// <summary>Null if the field is seen to have no watch in some object.</summary>
     public FieldWatch? Of(AccessSlot field) => HasCallFor(field) ? _watches.GetOrCompute(field, Judge) : null;
 
-    /// <summary>The same for the bytes of one store.</summary>
-    public FieldWatch? Of(Chain store) =>
-        store.Arrival.Field is not { } field || Of(field) is not { } watch ? null
+    /// <summary>The same for the bytes of one store. The watch can also be of the field that creates the collection.</summary>
+    public FieldWatch? Of(Chain store, SecondNames names) =>
+        store.Arrival.Field is not { } field || (Of(field) ?? Of(names.CreatorOf(field))) is not { } watch ? null
         : WalkStops.Hide(store.Arrival) ? watch with { Doubt = WalkStops.Reason }
         : watch;
 

@@ -38,6 +38,11 @@ internal static class Exceptions
             (path.VisitedHandler, path.HasThrownLikely) = (handler, isLikely);
         }
 
+        var hasFailed = path.Trail?.Has(TrailStep.Exception, path.Site) == true;
+        path.Effort.HasRepeatedFailure |= hasFailed;
+        if (hasFailed && path.Explorer.Options.FailsOnce)
+            return;
+
         path.Fork(other =>
         {
             prepare?.Invoke(other.State);

@@ -81,7 +81,7 @@ internal sealed class PlaceLowering(BodyBuilder code)
     public Place Property(IPropertySymbol property, int[] operands, IOperation? instance = null)
     {
         var contract = code.Context.Contracts.For(property);
-        if (contract.Counts && !property.IsIndexer)
+        if (code.Context.IsCounter(property) && !property.IsIndexer)
             return AsField(property, operands);
         if (contract.Lends && !code.Context.Contracts.IsOfCache(property))
         {
