@@ -15,7 +15,7 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
 
     /// <summary>The code that limits the holder of a chain. Null if none is seen to.</summary>
     public SyntaxNode? Of(Chain chain) =>
-        FieldsOf(chain).Where(IsFixedArray).Select(_ => chain.Store.Syntax).FirstOrDefault()
+        FieldsOf(chain).Where(HasFixedCapacity).Select(_ => chain.Store.Syntax).FirstOrDefault()
         ?? DropsOf(chain).Select(drop => TestAbove(drop.Function, drop.Syntax, IsNumberOfEntries, whenFull: true)).FirstOrDefault(test => test is not null)
         // if (_spare.Count < max) _spare.Add(page); drops the element before it enters.
         ?? chain.Frames.Select(frame => TestBefore(frame.Function, frame.Syntax, number => IsCountOf(number, chain), whenFull: false)).FirstOrDefault(test => test is not null);
@@ -42,10 +42,14 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     private IEnumerable<ElementRemoval> DropsOf(Chain chain) =>
         FieldsOf(chain).SelectMany(removals.Of).Where(removal => !removal.Overwrites || removal.Selectors is []);
 
-    private bool IsFixedArray(AccessSlot field) =>
-        field.Type is IArrayTypeSymbol { ElementType: var element }
-        && !graph.Shapes.Of(element).HasCollection
-        && graph.IsSetOnlyByConstructors(field);
+    /// <summary>An array that is never replaced, or a bounded channel.</summary>
+    private bool HasFixedCapacity(AccessSlot field) =>
+        graph.IsSetOnlyByConstructors(field)
+        && (
+            field.Type is IArrayTypeSymbol { ElementType: var element }
+                ? !graph.Shapes.Of(element).HasCollection
+                : graph.UsesOf(field, EdgeKind.Write) is [var write] && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag("caps") == true)
+        );
 
     private SyntaxNode? TestAbove(FlowFunction function, SyntaxNode code, Func<IOperation, bool> isNumber, bool whenFull, int depth = MaxDepth) =>
         TestBefore(function, code, isNumber, whenFull)
@@ -72,6 +76,7 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
                     BinaryOperatorKind.NotEquals => false,
                     var relation => Comparisons.Compare(relation, leftIsGreater: Has(comparison.LeftOperand, function, isNumber)),
                 },
+                IIsPatternOperation => new Comparisons(number => Has(number, function, isNumber), bound => bound is > 1).ValueOf(test),
                 { Type.SpecialType: SpecialType.System_Boolean } when depth > 0 && BodyOf(test) is { } helper && helper.Control.Results.ToList() is [var result] =>
                     ValueWhenFull(result, helper, isNumber, depth - 1),
                 _ => null,

@@ -143,5 +143,7 @@ internal sealed class EvictedEntries(
             .SiblingsOf(chain)
             .Where(other => other.Arrival.Field == removal.Field)
             .SelectMany(other => other.Frames)
+            // To the graph, 'Interlocked.Exchange(ref _slots[i], page)' may leave the old entry in its slot.
+            .Where(back => !chain.Links.Any(link => link.Syntax == back.Syntax && link.Syntax == removal.Syntax))
             .Any(back => back.Function == frame.Function && !frame.Function.Control.AreExclusive(back.Syntax, frame.Syntax));
 }

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -15,15 +16,16 @@ internal sealed class EvictionTargets
     private readonly CountTable _counts;
     private readonly FieldCounts _fields;
     private readonly HolderGrowth _growth;
+    private readonly Removals _emptying;
     private readonly ElementRemovals _removals;
     private readonly EntryLimits _limits;
     private readonly Dictionary<Chain, ElementRemoval?> _evictions = [];
     private readonly Dictionary<ISymbol, bool> _countsBytes = new(SymbolEqualityComparer.Default);
 
-    public EvictionTargets(FlowGraph graph, Caches caches, StoreIndex stores, CountTable counts, FieldCounts fields, HolderGrowth growth)
+    public EvictionTargets(FlowGraph graph, Caches caches, StoreIndex stores, Removals emptying, CountTable counts, FieldCounts fields, HolderGrowth growth)
     {
         (_graph, _caches, _stores, _counts, _fields, _growth) = (graph, caches, stores, counts, fields, growth);
-        _removals = new(graph);
+        (_emptying, _removals) = (emptying, new(graph));
         _limits = new(graph, _removals);
         FreeLists = new(graph, _removals);
         Entries = new(graph, caches, stores, _removals, FreeLists);
@@ -44,20 +46,34 @@ internal sealed class EvictionTargets
     {
         var (holder, cache) = (chain.Arrival.Field!, _caches.CacheAtStartOf(chain)!);
         var use = FreeLists.UseOf(holder);
-        var countsBytes = CountsBytes(cache);
-        var mayBeFreeList = use.Kind != UseKind.Read && !chain.Payload.IsCopy;
-
-        if (mayBeFreeList && use.Kind == UseKind.Overwritten)
+        if (use.Kind == UseKind.Overwritten && !chain.Payload.IsCopy)
             return new(TargetKind.FreeList, use.Syntax);
+
+        // What a caller or the handler of an event keeps is lent, whatever limits it has.
+        var isEmptiedByCache = _caches.IsInCache(holder) || _emptying.IsEmptiedBy(holder, cache);
+        if (!isEmptiedByCache && !chain.Payload.Write!.Place!.Slots.Any(_caches.IsInCache))
+            return new(TargetKind.Holder, null);
+
+        var countsBytes = CountsBytes(cache);
         if (countsBytes && IsStillCounted(chain))
             return new(TargetKind.StillCounted, null);
         if (!countsBytes && _limits.Of(chain) is { } limit)
             return new(TargetKind.Limited, limit);
-        if (mayBeFreeList)
+        if (use.Kind != UseKind.Read && isEmptiedByCache && !chain.Payload.IsCopy)
             return new(TargetKind.PossibleFreeList, use.Syntax);
         if (!countsBytes && _limits.PossibleOf(chain) is { } possibleLimit)
             return new(TargetKind.PossiblyLimited, possibleLimit);
         return !countsBytes && ReturnOf(chain) is { } back ? new(TargetKind.PossiblyPinned, back) : new(TargetKind.Holder, null);
+    }
+
+    /// <summary><c>_victims[oldest] = victim; _victims.Remove(id);</c>: the caller names the entry that is removed, and did not name the victim.</summary>
+    public bool IsOfOtherEntry(SyntaxNode removal, Chain chain)
+    {
+        var frame = Array.Find(chain.Frames, one => one.Function.Control.At(removal) is not []);
+        if (EvictionOf(chain) is null || frame is not { Function.Code: var code })
+            return false;
+        return ElementRemovals.SelectorsOf(code.OperationOf(removal)).FirstOrDefault() is IParameterReferenceOperation key
+            && !ElementRemovals.SelectorsOf(code.OperationOf(frame.Syntax)).Any(stored => code.AreAlike(stored, key));
     }
 
     /// <summary>Whether a new entry is added to a count. The count of a queue of evicted entries does not make the cache count.</summary>

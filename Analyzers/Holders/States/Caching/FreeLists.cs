@@ -23,7 +23,7 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         var uses = (
             from read in graph.UsesOf(collection, EdgeKind.Load)
             from use in FirstUsesOf(read.To, MaxDepth, leavesFunction: true)
-            select use.Kind == UseKind.Lent && IsLookup(read) ? use with { Kind = UseKind.Read } : use
+            select use.Kind == UseKind.Lent && !takers.Contains(read.Function) ? use with { Kind = UseKind.Read } : use
         ).ToList();
 
         var isReused = uses.Exists(use => use.Kind is UseKind.Overwritten or UseKind.Lent or UseKind.Kept);
@@ -32,12 +32,11 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         {
             // Nothing takes an element out, or it goes to other code and never comes back.
             _ when takers is [] => new(UseKind.Read, first?.Syntax),
+            not UseKind.Overwritten when IsLookupTable(collection) => new(UseKind.Read, first?.Syntax),
             UseKind.Unknown when !isReused => first with { Kind = UseKind.Read },
             null => new(UseKind.Unknown, null),
             _ => first,
         };
-
-        bool IsLookup(Edge read) => IsLookupTable(collection) || !takers.Contains(read.Function);
     }
 
     /// <summary>A dictionary of lists may have free buffers by their size.</summary>
@@ -70,12 +69,17 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
                 || (edge.Kind == EdgeKind.Write && IsLocal(edge.To))
             )
             .Select(edge => edge.To)
+            .Concat(value.Out.Select(ParameterOfLambda))
             .Concat(
                 from use in value.ArgumentOf
                 where graph.Shapes.HasSource(use.Call.Method) && ReturnsArgument(use.Call, use.Port)
                 select use.Call.ValueAt(0)
             )
             .OfType<Node>();
+
+    /// <summary><c>_free.Sum(page => page.Length)</c></summary>
+    private static Node? ParameterOfLambda(Edge edge) =>
+        edge is { Kind: EdgeKind.Invoke, To.Lambda: { } lambda } ? lambda.Inputs.ElementAtOrDefault(edge.Slot!.Position) : null;
 
     private static bool IsLocal(Node owner) => owner.Origins().Exists(origin => origin.Allocation == Allocation.New);
 
@@ -105,7 +109,7 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
             { Kind: EdgeKind.Copy or EdgeKind.Fill or EdgeKind.Flatten, IsPossible: false }
                 when edge.From.Shape.Kind == ShapeKind.Bytes || edge.Kind == EdgeKind.Flatten => new(UseKind.Read, edge.Syntax),
             { Kind: EdgeKind.Move, From.Shape.Kind: ShapeKind.Bytes, To.Shape.Kind: ShapeKind.Number } => new(UseKind.Read, edge.Syntax),
-            { Kind: EdgeKind.Invoke } => new(UseKind.Unknown, edge.Syntax),
+            { Kind: EdgeKind.Invoke, To.Lambda: null } => new(UseKind.Unknown, edge.Syntax),
             { Kind: EdgeKind.Write } when !IsLocal(edge.To) => new(UseKind.Kept, edge.Syntax),
             _ => null,
         };
