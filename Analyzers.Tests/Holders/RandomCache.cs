@@ -107,8 +107,16 @@ internal sealed class RandomCache
             "readonly List<(int Id, byte[] Page)> _toWrite = []; public void Flush(Action<int, byte[]> write) { foreach (var (id, page) in _toWrite) write(id, page); _toWrite.Clear(); }",
             "_toWrite.Add((key, victim));"
         ),
-        new("waiting", "readonly List<byte[]> _copies = []; public void Reset() => _copies.Clear();", "_copies.Add(victim.ToArray());"),
-        new("waiting", "readonly Dictionary<int, byte[]> _victims = []; public void Forget(int id) => _victims.Remove(id);", "_victims[key] = victim;")
+        new(
+            "waiting",
+            "readonly List<byte[]> _copies = []; public void Reset() => _copies.Clear();",
+            "_copies.Add(victim.ToArray());"
+        ),
+        new(
+            "waiting",
+            "readonly Dictionary<int, byte[]> _victims = []; public void Forget(int id) => _victims.Remove(id);",
+            "_victims[key] = victim;"
+        )
         {
             Lookup = "if (_victims.TryGetValue(id, out var late)) return late;",
         },

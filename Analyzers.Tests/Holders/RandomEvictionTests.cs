@@ -18,12 +18,19 @@ public sealed class RandomEvictionTests
     {
         var project = ProjectOf(s_caches);
         using var image = new MemoryStream();
-        Assert.Empty(project.Emit(image, cancellationToken: HolderRun.Token).Diagnostics.Where(problem => problem.Severity == DiagnosticSeverity.Error));
+        Assert.Empty(
+            project
+                .Emit(image, cancellationToken: HolderRun.Token)
+                .Diagnostics.Where(problem => problem.Severity == DiagnosticSeverity.Error)
+        );
         var classes = Assembly.Load(image.ToArray());
 
         var wrong =
             from cache in s_caches
-            let open = HolderRun.At(AtLevel.Latest, ProjectOf([cache])).Where(holder => holder.State >= HolderState.Undecided).ToList()
+            let open = HolderRun
+                .At(AtLevel.Latest, ProjectOf([cache]))
+                .Where(holder => holder.State >= HolderState.Undecided)
+                .ToList()
             let isFaulty = HasDanglingPages(cache, classes.GetType(cache.Name)!)
             where isFaulty ? open is not [{ State: HolderState.Uncounted }] : open is not []
             select $"{(isFaulty ? "Faulty" : "Correct")}, but [{string.Join(", ", open.Select(holder => $"{holder.Symbol.Name}: {holder.Stores[0].Verdict.Excuse}"))}]: {cache.Source}";
@@ -69,9 +76,11 @@ public sealed class RandomEvictionTests
     private static IEnumerable<Reference> ReferencesIn(Reference owner)
     {
         var (value, type) = (owner.Target, owner.Target.GetType());
-        var parts = value is byte[] || type.IsPrimitive ? []
+        var parts =
+            value is byte[] || type.IsPrimitive ? []
             : value is Array elements ? elements.Cast<object?>()
-            : type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic).Select(field => field.GetValue(value));
+            : type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .Select(field => field.GetValue(value));
         return parts.OfType<object>().Select(part => new Reference(part));
     }
 

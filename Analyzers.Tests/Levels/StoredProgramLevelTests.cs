@@ -9,6 +9,9 @@ namespace MemTrace.Analyzers.Tests.Levels;
 /// <summary>The stored programs at the latest level. Their own tests run them at the default level, against <see cref="ReleasedFindings"/>.</summary>
 public sealed class StoredProgramLevelTests
 {
+    /// <summary>Older levels take its queue for a possible free list.</summary>
+    private const string ProvedAtLevel10 = "Evictions/VictimWaitsInUncountedQueue.Undecided";
+
     private static readonly Dictionary<string, StoredProgram> s_programs = StoredProgram
         .All.Concat(HolderProgramTests.Programs.Values)
         .Concat(CorrectProgramTests.Programs.Values)
@@ -30,7 +33,10 @@ public sealed class StoredProgramLevelTests
 
         var findings = await program.AtLevel(AnalysisLevel.Latest.Name).AnalyzeAsync();
 
-        Assert.DoesNotContain(ReleasedFindings.NewIn(program, findings), id => id is not ("MT1006" or "MT5001"));
+        Assert.Equal(
+            name == ProvedAtLevel10 ? ["MT1010"] : [],
+            ReleasedFindings.NewIn(program, findings).Where(id => id is not ("MT1006" or "MT5001"))
+        );
         if (!program.Name.EndsWith(".Correct", StringComparison.Ordinal))
             Assert.DoesNotContain(ReleasedFindings.LostIn(program, findings), id => id != "MT5001");
     }

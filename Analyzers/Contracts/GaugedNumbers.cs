@@ -28,24 +28,33 @@ internal static class GaugedNumbers
     /// <summary>The fields and automatic properties whose whole value is in the result of a gauge. None for any other call.</summary>
     public static IEnumerable<ISymbol> ReturnedBy(IOperation? call, Func<IMethodSymbol, IOperation?> bodyOf)
     {
-        if (call is not IInvocationOperation { Arguments: [_, var reader] } gauge || !TraceMembers.IsGauge(gauge.TargetMethod))
+        if (
+            call is not IInvocationOperation { Arguments: [_, var reader] } gauge
+            || !TraceMembers.IsGauge(gauge.TargetMethod)
+        )
             return [];
         return from part in Graphs.Closure([reader.Value], PartsOf).OfType<IMemberReferenceOperation>()
             where NumericTypes.IsNumeric(part.Type) && part.Member.IsInSource()
-            where part.Member is IFieldSymbol { IsConst: false } || (part.Member is IPropertySymbol stored && stored.IsAutomatic())
+            where
+                part.Member is IFieldSymbol { IsConst: false }
+                || (part.Member is IPropertySymbol stored && stored.IsAutomatic())
             select part.Member.OriginalDefinition;
 
         IEnumerable<IOperation> PartsOf(IOperation value) =>
             value switch
             {
-                IDelegateCreationOperation or IConversionOperation or IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } => value.ChildOperations,
+                IDelegateCreationOperation
+                or IConversionOperation
+                or IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } => value.ChildOperations,
                 IAnonymousFunctionOperation => ResultsOf(value),
 
                 // Interlocked.Read(ref _bytes), Volatile.Read(ref _bytes)
                 IInvocationOperation { Arguments: [{ Parameter.RefKind: not RefKind.None } place] } => [place.Value],
                 IInvocationOperation { TargetMethod: var helper } => ResultsOf(bodyOf(helper.OriginalDefinition)),
                 IMethodReferenceOperation { Method: var helper } => ResultsOf(bodyOf(helper.OriginalDefinition)),
-                IPropertyReferenceOperation { Property.GetMethod: { } getter } => ResultsOf(bodyOf(getter.OriginalDefinition)),
+                IPropertyReferenceOperation { Property.GetMethod: { } getter } => ResultsOf(
+                    bodyOf(getter.OriginalDefinition)
+                ),
                 _ => [],
             };
     }

@@ -30,7 +30,12 @@ internal sealed class PathAnalysis
         );
         Project = new(cancellation =>
             Contracts.Get(cancellation) is { } contracts
-                ? new(compilation, contracts, checksPools ? [.. files, typeof(PoolAnnotations)] : [.. files], BuildProperties.LevelOf(options))
+                ? new(
+                    compilation,
+                    contracts,
+                    checksPools ? [.. files, typeof(PoolAnnotations)] : [.. files],
+                    BuildProperties.LevelOf(options)
+                )
                 : null
         );
     }

@@ -32,7 +32,8 @@ internal static class CountingTypes
 
     /// <summary>The numbers of a type that a gauge returns, and that have no attribute.</summary>
     public static IEnumerable<ISymbol> GaugedNumbersOf(INamedTypeSymbol type, LoweringContext context) =>
-        type.GetMembers().Where(member => context.Project.GaugedCounters.Contains(member) && !context.Contracts.For(member).Counts);
+        type.GetMembers()
+            .Where(member => context.Project.GaugedCounters.Contains(member) && !context.Contracts.For(member).Counts);
 
     /// <summary>The collection that each field stands for. A lookup or the writer of a channel stands for the field that it comes from.</summary>
     public static Dictionary<Field, Field> CollectionsOf(INamedTypeSymbol type, LoweringContext context)

@@ -49,8 +49,7 @@ internal sealed class HolderGrowth(ShapeTable shapes)
 
     /// <summary>A linked list is a collection too, and a shortened path may have left one out.</summary>
     private bool HasCollection(AccessPath? path) =>
-        path is not null
-        && (path.IsShortened || path.Slots.Any(IsCollection));
+        path is not null && (path.IsShortened || path.Slots.Any(IsCollection));
 
     public bool IsCollection(AccessSlot slot) =>
         slot.Type is { } type && (shapes.Of(type).HasCollection || slot.IsNodeLink);

@@ -37,6 +37,10 @@ internal sealed class SecondNames(FlowGraph graph, SharedObjects shared)
             from target in graph.Dispatch.TargetsOf(use.Call)
             select graph.FunctionOf(target).Inputs[use.Port];
         var reads = FieldsSetTo(value).SelectMany(field => graph.UsesOf(field, EdgeKind.Load)).Select(read => read.To);
-        return value.Out.Where(edge => edge.KeepsObject).Select(edge => edge.To).Concat(parameters.OfType<Node>()).Concat(reads);
+        return value
+            .Out.Where(edge => edge.KeepsObject)
+            .Select(edge => edge.To)
+            .Concat(parameters.OfType<Node>())
+            .Concat(reads);
     }
 }

@@ -41,8 +41,8 @@ internal sealed record ExecutionOptions
     /// <summary>The member may misuse a plain number, so a path matters even without a copy.</summary>
     public bool ChecksNumbers { get; init; }
 
-    /// <summary>It says which of the newer findings a path can have.</summary>
-    public Common.AnalysisLevel Level { get; init; } = Common.AnalysisLevel.Default;
+    /// <summary>A member whose retry loop uses up its budget is explored again, with <see cref="FailsOnce"/>.</summary>
+    public bool BoundsRetries { get; init; }
 
     /// <summary>A call that has thrown on a path succeeds the next time. So a retry loop has two iterations.</summary>
     public bool FailsOnce { get; init; }

@@ -103,9 +103,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
         // A counter ends with its object.
         if (
             method.IsDisposal()
-            && method
-                .ContainingType.GetMembers()
-                .Any(member => !member.IsStatic && context.IsCounter(member))
+            && method.ContainingType.GetMembers().Any(member => !member.IsStatic && context.IsCounter(member))
         )
             Emit(OpCode.Recount, [Const(0), Const(0)]);
         var receiver =

@@ -236,8 +236,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         !parameter.ContainingSymbol.IsPrivateCode()
         && context.Contracts.For(parameter.ContainingSymbol) == MemberContract.None;
 
-    private bool IsCounter(IOperation value) =>
-        context.IsCounter((value as IMemberReferenceOperation)?.Member);
+    private bool IsCounter(IOperation value) => context.IsCounter((value as IMemberReferenceOperation)?.Member);
 
     /// <summary>An element stands for its collection.</summary>
     private static ISymbol? VariableOf(IOperation? value) =>

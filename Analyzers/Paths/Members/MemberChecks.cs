@@ -27,7 +27,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
         {
             AllExceptions = settings.AllExceptions,
             ChecksQueues = settings.WarnsOfLateCounts,
-            Level = context.Project.Level,
+            BoundsRetries = context.Project.Level.BoundsRetries,
             ChecksPools = context.Contracts.ChecksPools,
             Flows = context.Flows,
             MayChangeOwner = MayChangeOwner,

@@ -80,7 +80,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
 
         // Each further attempt of a retry loop multiplies the paths by those of its handler.
         var spinsInRetries = outcome.RanOutOfBudget && outcome.Runs[0].Effort.HasRepeatedFailure;
-        if (!spinsInRetries || !options.Level.BoundsRetries || options.FailsOnce)
+        if (!spinsInRetries || !options.BoundsRetries || options.FailsOnce)
             return outcome;
         var bounded = Explore(entry, member, options with { FailsOnce = true }, isWanted);
         bounded.Attempts.InsertRange(0, outcome.Attempts);

@@ -25,11 +25,13 @@ internal sealed class CollectionFindings
         CancellationToken cancellation
     )
     {
-        (_holders, _holdersAt) = (holders, (
-                from holder in holders.Holders
-                from place in holder.Declarations
-                select (place, holder)
-            ).ToLookup(pair => pair.place, pair => pair.holder));
+        (_holders, _holdersAt) = (
+            holders,
+            (from holder in holders.Holders from place in holder.Declarations select (place, holder)).ToLookup(
+                pair => pair.place,
+                pair => pair.holder
+            )
+        );
         ImmutableArray<BufferCollection> listed = [];
         Failure = Failures.Catch(() => listed = BufferCollections.In(holders.NewGraph(cancellation), projects));
         Collections = [.. listed.Select(WithVerdictOfFlows)];
@@ -69,8 +71,14 @@ internal sealed class CollectionFindings
     private BufferCollection WithVerdictOfFlows(BufferCollection place) =>
         (place.Verdict.State, _holdersAt[place.Location].FirstOrDefault()?.Stores[0].Verdict) switch
         {
-            (HolderState.Uncounted, { State: HolderState.Counted or HolderState.Cache } excuse) => place with { Verdict = excuse },
-            (HolderState.Cache, { State: HolderState.Uncounted, IsOfEvictedEntry: true } fault) => place with { Verdict = fault },
+            (HolderState.Uncounted, { State: HolderState.Counted or HolderState.Cache } excuse) => place with
+            {
+                Verdict = excuse,
+            },
+            (HolderState.Cache, { State: HolderState.Uncounted, IsOfEvictedEntry: true } fault) => place with
+            {
+                Verdict = fault,
+            },
             _ => place,
         };
 

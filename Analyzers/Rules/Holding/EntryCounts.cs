@@ -20,7 +20,9 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
             where
                 holder.State >= HolderState.Undecided
                 || holder.Stores.Any(store => paths.About(store, cancellation).Any())
-            let named = holder.Names.SelectMany(fields => fields).FirstOrDefault(field => target.Contains(field.Locations[0]))
+            let named = holder
+                .Names.SelectMany(fields => fields)
+                .FirstOrDefault(field => target.Contains(field.Locations[0]))
             select MemberPart.OfHolder(holder.Kind, named ?? holder.Symbol) ?? (object)holder.Location;
         var borrows =
             from kept in paths.FindingsIn(target.Declarations.Select(code => code.SyntaxTree), cancellation)

@@ -31,7 +31,9 @@ internal sealed class PathMatch(
 
     /// <summary>Whether the holders have decided what becomes of the evicted entry that a counter's doubt is about.</summary>
     public bool Settles(Finding leftover) =>
-        Stores.StoresAt(leftover.Location).Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided });
+        Stores
+            .StoresAt(leftover.Location)
+            .Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided });
 
     /// <summary>Whether the counter that is declared at a place covers an <c>await</c> or a task. It is then in use without a collection.</summary>
     public bool CountsBytesInFlight(Location declaration) =>

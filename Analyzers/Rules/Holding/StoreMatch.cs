@@ -66,7 +66,8 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     public IEnumerable<(Holder Holder, HolderStore Store)> StoresThrough(Finding kept) => StoresAt(kept.Kept?.Location);
 
     /// <summary>All stores whose bytes pass a statement.</summary>
-    public IEnumerable<(Holder Holder, HolderStore Store)> StoresAt(Location? place) => _byStatement[StatementAt(place)];
+    public IEnumerable<(Holder Holder, HolderStore Store)> StoresAt(Location? place) =>
+        _byStatement[StatementAt(place)];
 
     /// <summary>The paths show one MT1007 for a copy, however often its class keeps it. A suppression there is for each of those stores.</summary>
     public static bool SharesLocation(Finding kept, HolderStore store) =>

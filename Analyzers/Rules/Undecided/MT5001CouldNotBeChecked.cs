@@ -25,7 +25,8 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
         SharedAnalysis analysis,
         CancellationToken cancellationToken
     ) =>
-        GeneratedCode.Contains(finding.Location, analysis.Compilation) || analysis.IsRefuted(finding, cancellationToken)
+        GeneratedCode.Contains(finding.Location, analysis.Compilation)
+        || analysis.IsRefuted(finding, cancellationToken)
         || (finding.IsOutOfBudget && BuildProperties.LevelOf(analysis.Options).WarnsOfBudgets)
             ? null
             : finding;

@@ -53,7 +53,8 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
             .AncestorsAndSelf()
             .Where(code => code is MemberDeclarationSyntax or CompilationUnitSyntax)
             .Select(code => model.GetDeclaredSymbol(code, cancellation))
-            .FirstOrDefault(symbol => symbol is not null) ?? model.Compilation.Assembly;
+            .FirstOrDefault(symbol => symbol is not null)
+        ?? model.Compilation.Assembly;
 
     private Diagnostic DiagnosticFor(ISymbol member, Location place, MemberPart? part) =>
         Diagnostic.Create(

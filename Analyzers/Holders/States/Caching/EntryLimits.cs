@@ -16,9 +16,15 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     /// <summary>The code that limits the holder of a chain. Null if none is seen to.</summary>
     public SyntaxNode? Of(Chain chain) =>
         FieldsOf(chain).Where(HasFixedCapacity).Select(_ => chain.Store.Syntax).FirstOrDefault()
-        ?? DropsOf(chain).Select(drop => TestAbove(drop.Function, drop.Syntax, IsNumberOfEntries, whenFull: true)).FirstOrDefault(test => test is not null)
+        ?? DropsOf(chain)
+            .Select(drop => TestAbove(drop.Function, drop.Syntax, IsNumberOfEntries, whenFull: true))
+            .FirstOrDefault(test => test is not null)
         // if (_spare.Count < max) _spare.Add(page); drops the element before it enters.
-        ?? chain.Frames.Select(frame => TestBefore(frame.Function, frame.Syntax, number => IsCountOf(number, chain), whenFull: false)).FirstOrDefault(test => test is not null);
+        ?? chain
+            .Frames.Select(frame =>
+                TestBefore(frame.Function, frame.Syntax, number => IsCountOf(number, chain), whenFull: false)
+            )
+            .FirstOrDefault(test => test is not null);
 
     /// <summary>The same for a test of any number that the class keeps, or for a removal of a computed excess.</summary>
     public SyntaxNode? PossibleOf(Chain chain) =>
@@ -32,7 +38,13 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
 
     /// <summary>Whether some code runs only when the cache has too much.</summary>
     public bool MakesRoom(ElementRemoval removal) =>
-        TestAbove(removal.Function, removal.Syntax, number => IsNumberOfEntries(number) || IsTotal(number), whenFull: true) is not null;
+        TestAbove(
+            removal.Function,
+            removal.Syntax,
+            number => IsNumberOfEntries(number) || IsTotal(number),
+            whenFull: true
+        )
+            is not null;
 
     /// <summary>The holder, and the collection inside it if it is a class of the project.</summary>
     private static IEnumerable<AccessSlot> FieldsOf(Chain chain) =>
@@ -48,10 +60,17 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
         && (
             field.Type is IArrayTypeSymbol { ElementType: var element }
                 ? !graph.Shapes.Of(element).HasCollection
-                : graph.UsesOf(field, EdgeKind.Write) is [var write] && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag("caps") == true)
+                : graph.UsesOf(field, EdgeKind.Write) is [var write]
+                    && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag("caps") == true)
         );
 
-    private SyntaxNode? TestAbove(FlowFunction function, SyntaxNode code, Func<IOperation, bool> isNumber, bool whenFull, int depth = MaxDepth) =>
+    private SyntaxNode? TestAbove(
+        FlowFunction function,
+        SyntaxNode code,
+        Func<IOperation, bool> isNumber,
+        bool whenFull,
+        int depth = MaxDepth
+    ) =>
         TestBefore(function, code, isNumber, whenFull)
         ?? (
             from call in depth > 0 && !function.IsLambda ? graph.CallersOf(function.Symbol) : []
@@ -59,41 +78,60 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
             select TestAbove(call.Caller, call.Syntax, isNumber, whenFull, depth - 1)
         ).FirstOrDefault(test => test is not null);
 
-    private SyntaxNode? TestBefore(FlowFunction function, SyntaxNode code, Func<IOperation, bool> isNumber, bool whenFull) =>
+    private SyntaxNode? TestBefore(
+        FlowFunction function,
+        SyntaxNode code,
+        Func<IOperation, bool> isNumber,
+        bool whenFull
+    ) =>
         function
             .GuardsOf(code)
             .Find(guard => ValueWhenFull(guard.Test, function, isNumber, MaxDepth) == (guard.Outcome == whenFull))
             ?.Test.Syntax;
 
     /// <summary>The value of a condition when a number has reached its bound. Null if it does not compare that number with a bound.</summary>
-    private bool? ValueWhenFull(IOperation condition, FlowFunction function, Func<IOperation, bool> isNumber, int depth) =>
-        function.Code.Evaluate(condition, test =>
-            test switch
+    private bool? ValueWhenFull(
+        IOperation condition,
+        FlowFunction function,
+        Func<IOperation, bool> isNumber,
+        int depth
+    ) => function.Code.Evaluate(condition, test => test switch
             {
-                IBinaryOperation comparison when RelatesToBound(comparison, function, isNumber) => comparison.OperatorKind switch
-                {
-                    BinaryOperatorKind.Equals => true,
-                    BinaryOperatorKind.NotEquals => false,
-                    var relation => Comparisons.Compare(relation, leftIsGreater: Has(comparison.LeftOperand, function, isNumber)),
-                },
-                IIsPatternOperation => new Comparisons(number => Has(number, function, isNumber), bound => bound is > 1).ValueOf(test),
-                { Type.SpecialType: SpecialType.System_Boolean } when depth > 0 && BodyOf(test) is { } helper && helper.Control.Results.ToList() is [var result] =>
+                IBinaryOperation comparison when RelatesToBound(comparison, function, isNumber) =>
+                    comparison.OperatorKind switch
+                    {
+                        BinaryOperatorKind.Equals => true,
+                        BinaryOperatorKind.NotEquals => false,
+                        var relation => Comparisons.Compare(
+                            relation,
+                            leftIsGreater: Has(comparison.LeftOperand, function, isNumber)
+                        ),
+                    },
+                IIsPatternOperation => new Comparisons(
+                    number => Has(number, function, isNumber),
+                    bound => bound is > 1
+                ).ValueOf(test),
+                { Type.SpecialType: SpecialType.System_Boolean }
+                    when depth > 0 && BodyOf(test) is { } helper && helper.Control.Results.ToList() is [var result] =>
                     ValueWhenFull(result, helper, isNumber, depth - 1),
                 _ => null,
-            }
-        );
+            });
 
     /// <summary><c>Count > 0</c> only asks for an element, and <c>i &lt; Count</c> for the next one.</summary>
     private bool RelatesToBound(IBinaryOperation term, FlowFunction function, Func<IOperation, bool> isNumber)
     {
-        return term.LeftOperand.Type is { } type && NumericTypes.IsNumeric(type)
+        return term.LeftOperand.Type is { } type
+            && NumericTypes.IsNumeric(type)
             && (Relates(term.LeftOperand, term.RightOperand) || Relates(term.RightOperand, term.LeftOperand));
 
         bool Relates(IOperation number, IOperation bound) =>
             Has(number, function, isNumber)
             && function.Code.Resolve(bound) is var value
             && value is not ILocalReferenceOperation
-            && (value.ConstantValue.Value is not (0 or 1) || function.Code.Resolve(number) is IBinaryOperation { OperatorKind: BinaryOperatorKind.Subtract });
+            && (
+                value.ConstantValue.Value is not (0 or 1)
+                || function.Code.Resolve(number) is IBinaryOperation { OperatorKind: BinaryOperatorKind.Subtract }
+            );
     }
 
     /// <summary>Whether a value is such a number, a sum with one, or a property that returns one.</summary>
@@ -101,9 +139,15 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
         function.Code.Resolve(value) switch
         {
             var number when isNumber(number) => true,
-            IBinaryOperation or IIncrementOrDecrementOperation or IArgumentOperation when depth > 0 => function.Code.Resolve(value).ChildOperations.Any(term => Has(term, function, isNumber, depth - 1)),
-            var read when depth > 0 && BodyOf(read) is { } helper => helper.Control.Results.Any(result => Has(result, helper, isNumber, depth - 1)),
-            IInvocationOperation { Arguments: [{ Parameter.RefKind: not RefKind.None } place, ..] } => isNumber(place.Value),
+            IBinaryOperation or IIncrementOrDecrementOperation or IArgumentOperation when depth > 0 => function
+                .Code.Resolve(value)
+                .ChildOperations.Any(term => Has(term, function, isNumber, depth - 1)),
+            var read when depth > 0 && BodyOf(read) is { } helper => helper.Control.Results.Any(result =>
+                Has(result, helper, isNumber, depth - 1)
+            ),
+            IInvocationOperation { Arguments: [{ Parameter.RefKind: not RefKind.None } place, ..] } => isNumber(
+                place.Value
+            ),
             _ => false,
         };
 
@@ -129,15 +173,24 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     private bool IsTotal(IOperation number) => ChangesOf(number).Any();
 
     private IEnumerable<IOperation> ChangesOf(IOperation number) =>
-        from read in number is IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation, Member: var member } && graph.Shapes.HasSource(member)
-            ? graph.UsesOf(AccessSlot.Of(member), EdgeKind.Load).Concat(graph.UsesOf(AccessSlot.Of(member), EdgeKind.Write))
+        from read in number
+            is IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation, Member: var member }
+        && graph.Shapes.HasSource(member)
+            ? graph
+                .UsesOf(AccessSlot.Of(member), EdgeKind.Load)
+                .Concat(graph.UsesOf(AccessSlot.Of(member), EdgeKind.Write))
             : []
         let use = read.Function.Code.OperationOf(read.Syntax)
-        let change = use is ICompoundAssignmentOperation ? use : use?.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref } argument ? argument.Parent : use?.Parent as IIncrementOrDecrementOperation
+        let change = use is ICompoundAssignmentOperation ? use
+        : use?.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref } argument ? argument.Parent
+        : use?.Parent as IIncrementOrDecrementOperation
         where change is not null
         select change;
 
     /// <summary><c>_count++</c>, <c>_count -= 1</c>, <c>Interlocked.Increment(ref _count)</c></summary>
     private static bool IsStepOfOne(IOperation change) =>
-        change is IIncrementOrDecrementOperation or ICompoundAssignmentOperation { Value.ConstantValue.Value: 1 } or IInvocationOperation { Arguments.Length: 1 };
+        change
+            is IIncrementOrDecrementOperation
+                or ICompoundAssignmentOperation { Value.ConstantValue.Value: 1 }
+                or IInvocationOperation { Arguments.Length: 1 };
 }

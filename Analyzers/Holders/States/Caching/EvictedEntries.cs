@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -35,8 +36,7 @@ internal sealed class EvictedEntries(
     public bool HasEntries(AccessSlot storage) => freeLists.UseOf(storage).Kind == UseKind.Read;
 
     /// <summary>Whether a collection gets entries from outside of the cache. A further segment gets only those of another.</summary>
-    public bool GetsNewEntries(AccessSlot storage) =>
-        _getsNewEntries.GetOrCompute(storage, _ =>
+    public bool GetsNewEntries(AccessSlot storage) => _getsNewEntries.GetOrCompute(storage, _ =>
         {
             var inserted = graph.UsesOf(storage, EdgeKind.Load).SelectMany(read => read.To.Insertions());
             return Graphs
@@ -115,24 +115,34 @@ internal sealed class EvictedEntries(
         var isReadFirst = reads is [var first, ..] && !control.IsBefore(removal.Syntax, first.Syntax);
         if (removal.Selectors is [])
             return isReadFirst && Reads(chain, removal.Field);
+
+        List<Node> entry = [.. reads.Select(link => link.Step.Node), .. reads.Take(1).SelectMany(link => OwnersOf(link.Step.Node, removal.Field))];
         return (isReadFirst || !removal.Overwrites) && removal.Selectors.Exists(key => IsFromEntry(key) || IsRead(key));
 
         // _pages.Remove(victim.Id)
         bool IsFromEntry(IOperation key) =>
-            code.InputsOf(key)
-                .Exists(input =>
-                    reads.Exists(link =>
-                        link.Syntax == input.Syntax && link.Role != LinkRole.Start
-                        || (link.Step.Node.Variable is { } held && SymbolFacts.Same(held, Definitions.VariableOf(input)))
-                    )
-                );
+            code.InputsOf(key).Exists(input => entry.Exists(value => Names(input, value)));
 
         // var page = _pages[id]; _pages.Remove(id);
         bool IsRead(IOperation key) =>
-            reads
-                .SelectMany(link => ElementRemovals.SelectorsOf(code.OperationOf(link.Syntax)))
+            entry
+                .SelectMany(value => ElementRemovals.SelectorsOf(code.OperationOf(value.Syntax)))
                 .Any(other => code.AreAlike(key, other));
     }
+
+    /// <summary>A flow can start at a collection inside an entry, as at <c>node.Value.Rows</c>. Then <c>node</c> stands for that entry too.</summary>
+    private static IEnumerable<Node> OwnersOf(Node start, AccessSlot storage) =>
+        Graphs.Closure([start], part =>
+            from edge in part.In
+            where (edge.IsAlias || edge.Kind == EdgeKind.Load) && !edge.From.Shape.MayBe(storage.Field!.ContainingType)
+            select edge.From
+        );
+
+    /// <summary>Any key can be computed from the whole collection, so a read of that names no entry.</summary>
+    private static bool Names(IOperation expression, Node entry) =>
+        entry.Variable is { } variable
+            ? SymbolFacts.Same(variable, Definitions.VariableOf(expression))
+            : entry.Syntax == expression.Syntax && expression is not IFieldReferenceOperation;
 
     /// <summary>An entry that is put back still loses the buffer which is overwritten in it.</summary>
     private bool IsPutBack(ElementRemoval removal, Chain chain, Link frame) =>
@@ -145,5 +155,7 @@ internal sealed class EvictedEntries(
             .SelectMany(other => other.Frames)
             // To the graph, 'Interlocked.Exchange(ref _slots[i], page)' may leave the old entry in its slot.
             .Where(back => !chain.Links.Any(link => link.Syntax == back.Syntax && link.Syntax == removal.Syntax))
-            .Any(back => back.Function == frame.Function && !frame.Function.Control.AreExclusive(back.Syntax, frame.Syntax));
+            .Any(back =>
+                back.Function == frame.Function && !frame.Function.Control.AreExclusive(back.Syntax, frame.Syntax)
+            );
 }

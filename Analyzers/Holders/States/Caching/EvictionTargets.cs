@@ -22,7 +22,15 @@ internal sealed class EvictionTargets
     private readonly Dictionary<Chain, ElementRemoval?> _evictions = [];
     private readonly Dictionary<ISymbol, bool> _countsBytes = new(SymbolEqualityComparer.Default);
 
-    public EvictionTargets(FlowGraph graph, Caches caches, StoreIndex stores, Removals emptying, CountTable counts, FieldCounts fields, HolderGrowth growth)
+    public EvictionTargets(
+        FlowGraph graph,
+        Caches caches,
+        StoreIndex stores,
+        Removals emptying,
+        CountTable counts,
+        FieldCounts fields,
+        HolderGrowth growth
+    )
     {
         (_graph, _caches, _stores, _counts, _fields, _growth) = (graph, caches, stores, counts, fields, growth);
         (_emptying, _removals) = (emptying, new(graph));
@@ -63,7 +71,9 @@ internal sealed class EvictionTargets
             return new(TargetKind.PossibleFreeList, use.Syntax);
         if (!countsBytes && _limits.PossibleOf(chain) is { } possibleLimit)
             return new(TargetKind.PossiblyLimited, possibleLimit);
-        return !countsBytes && ReturnOf(chain) is { } back ? new(TargetKind.PossiblyPinned, back) : new(TargetKind.Holder, null);
+        return !countsBytes && ReturnOf(chain) is { } back
+            ? new(TargetKind.PossiblyPinned, back)
+            : new(TargetKind.Holder, null);
     }
 
     /// <summary><c>_victims[oldest] = victim; _victims.Remove(id);</c>: the caller names the entry that is removed, and did not name the victim.</summary>
@@ -72,7 +82,8 @@ internal sealed class EvictionTargets
         var frame = Array.Find(chain.Frames, one => one.Function.Control.At(removal) is not []);
         if (EvictionOf(chain) is null || frame is not { Function.Code: var code })
             return false;
-        return ElementRemovals.SelectorsOf(code.OperationOf(removal)).FirstOrDefault() is IParameterReferenceOperation key
+        return ElementRemovals.SelectorsOf(code.OperationOf(removal)).FirstOrDefault()
+                is IParameterReferenceOperation key
             && !ElementRemovals.SelectorsOf(code.OperationOf(frame.Syntax)).Any(stored => code.AreAlike(stored, key));
     }
 
@@ -82,7 +93,11 @@ internal sealed class EvictionTargets
             (
                 from storage in _caches.Storage.Select(stored => stored.Key)
                 where SymbolFacts.Same(_caches.CacheOf(storage), cache)
-                let ofOthers = _stores.FromStorage.Where(store => store.Arrival.Field != storage && !_stores.SiblingsOf(store).Any(other => other.Arrival.Field == storage))
+                let ofOthers = _stores
+                    .FromStorage.Where(store =>
+                        store.Arrival.Field != storage
+                        && !_stores.SiblingsOf(store).Any(other => other.Arrival.Field == storage)
+                    )
                     .SelectMany(_counts.Along)
                     .Where(count => !count.IsEnd)
                     .Select(count => count.Syntax)
@@ -110,14 +125,22 @@ internal sealed class EvictionTargets
 
     private static bool AlwaysSubtracts(Link frame)
     {
-        var subtractions = frame.Function.PathSearchFor(frame.Function.SinksOf(SinkKind.Subtract).Select(amount => amount.Sink!.Syntax));
+        var subtractions = frame.Function.PathSearchFor(
+            frame.Function.SinksOf(SinkKind.Subtract).Select(amount => amount.Sink!.Syntax)
+        );
         return subtractions.AlwaysPrecedes(frame.Syntax) || subtractions.AlwaysFollows(frame.Syntax);
     }
 
     /// <summary><c>Pin(id)</c> and <c>Unpin(id)</c>: the entry leaves while there is room for it, and the holder puts entries back.</summary>
     private SyntaxNode? ReturnOf(Chain chain) =>
         EvictionOf(chain) is { } eviction && !_limits.MakesRoom(eviction)
-            ? _stores.FromStorage.FirstOrDefault(back => back.Arrival.Field == eviction.Field && back.Start is Solving.SourceScope start && start.Storage == chain.Arrival.Field)?.Store.Syntax
+            ? _stores
+                .FromStorage.FirstOrDefault(back =>
+                    back.Arrival.Field == eviction.Field
+                    && back.Start is Solving.SourceScope start
+                    && start.Storage == chain.Arrival.Field
+                )
+                ?.Store.Syntax
             : null;
 }
 

@@ -20,8 +20,7 @@ internal sealed class Evictions(
     public List<AccessSlot> Storage => storage;
 
     /// <summary>The functions that evict. After a disposal, nothing uses the cache or its counter.</summary>
-    public List<FlowFunction> Evictors =>
-        field ??= [.. evictors.Distinct().Where(code => !code.Symbol.IsDisposal())];
+    public List<FlowFunction> Evictors => field ??= [.. evictors.Distinct().Where(code => !code.Symbol.IsDisposal())];
 
     /// <summary>The calls that lead to an evictor, in the cache and above it.</summary>
     public List<FlowCall> Calls => field ??= CallsAbove(Evictors);

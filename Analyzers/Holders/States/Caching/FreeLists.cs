@@ -54,7 +54,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
                 .SelectMany(part => UsesAt(part, depth, leavesFunction))
                 .ToList();
             var overwrites = uses.FindAll(use => use.Kind == UseKind.Overwritten);
-            return uses.FindAll(use => use.Kind == UseKind.Overwritten || !overwrites.Exists(one => Precedes(one, use)));
+            return uses.FindAll(use =>
+                use.Kind == UseKind.Overwritten || !overwrites.Exists(one => Precedes(one, use))
+            );
 
             bool Precedes(Use overwrite, Use use) =>
                 use.Syntax is null || value.Function.Control.IsBefore(overwrite.Syntax!, use.Syntax);
@@ -79,7 +81,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
 
     /// <summary><c>_free.Sum(page => page.Length)</c></summary>
     private static Node? ParameterOfLambda(Edge edge) =>
-        edge is { Kind: EdgeKind.Invoke, To.Lambda: { } lambda } ? lambda.Inputs.ElementAtOrDefault(edge.Slot!.Position) : null;
+        edge is { Kind: EdgeKind.Invoke, To.Lambda: { } lambda }
+            ? lambda.Inputs.ElementAtOrDefault(edge.Slot!.Position)
+            : null;
 
     private static bool IsLocal(Node owner) => owner.Origins().Exists(origin => origin.Allocation == Allocation.New);
 
@@ -99,7 +103,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
 
     /// <summary><c>source.CopyTo(page)</c>, <c>frame.Data = loaded</c></summary>
     private static Use? OverwriteBy(Edge edge) =>
-        edge is { Kind: EdgeKind.Fill, IsPossible: false } or { Kind: EdgeKind.Write, From.Shape.Kind: ShapeKind.Bytes, Slot.Field: not null }
+        edge
+            is { Kind: EdgeKind.Fill, IsPossible: false }
+                or { Kind: EdgeKind.Write, From.Shape.Kind: ShapeKind.Bytes, Slot.Field: not null }
             ? new(UseKind.Overwritten, edge.Syntax)
             : null;
 
@@ -107,8 +113,14 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         edge switch
         {
             { Kind: EdgeKind.Copy or EdgeKind.Fill or EdgeKind.Flatten, IsPossible: false }
-                when edge.From.Shape.Kind == ShapeKind.Bytes || edge.Kind == EdgeKind.Flatten => new(UseKind.Read, edge.Syntax),
-            { Kind: EdgeKind.Move, From.Shape.Kind: ShapeKind.Bytes, To.Shape.Kind: ShapeKind.Number } => new(UseKind.Read, edge.Syntax),
+                when edge.From.Shape.Kind == ShapeKind.Bytes || edge.Kind == EdgeKind.Flatten => new(
+                UseKind.Read,
+                edge.Syntax
+            ),
+            { Kind: EdgeKind.Move, From.Shape.Kind: ShapeKind.Bytes, To.Shape.Kind: ShapeKind.Number } => new(
+                UseKind.Read,
+                edge.Syntax
+            ),
             { Kind: EdgeKind.Invoke, To.Lambda: null } => new(UseKind.Unknown, edge.Syntax),
             { Kind: EdgeKind.Write } when !IsLocal(edge.To) => new(UseKind.Kept, edge.Syntax),
             _ => null,
@@ -126,7 +138,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
             .Select(body => graph.FunctionOf(body).Inputs[port])
             .OfType<Node>()
             .SelectMany(input => FirstUsesOf(input, depth - 1, leavesFunction: false));
-        return bodies is [] ? [new(UseKind.Unknown, call.Syntax)] : inner.Select(use => use with { Syntax = call.Syntax });
+        return bodies is []
+            ? [new(UseKind.Unknown, call.Syntax)]
+            : inner.Select(use => use with { Syntax = call.Syntax });
     }
 
     /// <summary>Files, sockets and hashes have no edges for their buffers. The type of the parameter says which way the bytes go.</summary>

@@ -65,12 +65,16 @@ internal sealed class SideCollections(
     {
         // _bytes -= old.Length; _withdrawn[id] = old; no guard protects an entry that is subtracted on its way in.
         var isSubtractedAlready = targets.FreeLists.IsLookupTable(chain.Arrival.Field) && fields.MayEnd(chain);
-        return NeedsOwnCount(chain) && !isSubtractedAlready && targets.EvictionOf(chain) is null ? StandingOf(chain).Guard : null;
+        return NeedsOwnCount(chain) && !isSubtractedAlready && targets.EvictionOf(chain) is null
+            ? StandingOf(chain).Guard
+            : null;
     }
 
     /// <summary>Whether the holder is no free list: it has a new copy, an entry that is still cached, or one that is looked up later.</summary>
     public bool IsKeptForItsContent(Chain chain) =>
-        TargetOf(chain) is not null || NeedsOwnCount(chain) && (IsOwnCopy(chain) || !LeavesStorage(chain) || targets.FreeLists.IsLookupTable(chain.Arrival.Field));
+        TargetOf(chain) is not null
+        || NeedsOwnCount(chain)
+            && (IsOwnCopy(chain) || !LeavesStorage(chain) || targets.FreeLists.IsLookupTable(chain.Arrival.Field));
 
     /// <summary>Whether the holder gets evicted entries, and cannot be the store behind the cache, because nothing looks them up there.</summary>
     public bool IsQueueOfEvicted(Chain chain) =>

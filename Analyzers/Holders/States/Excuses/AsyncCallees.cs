@@ -33,16 +33,18 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
         return wait.Arrival.Step.Node.Sink!.AwaitedCalls.TrueForAll(call => IsInMemory(call, callers: null));
 
         bool IsInMemory(FlowCall call, CallPath? callers) =>
-            work.Contains(call) ? _streams.AreInMemory(call, callers)
-            : FinalCallsOf(call, source) is [] || RepeatsCall(call, callers)
-                || (
-                    --budget > 0
-                    && graph
-                        .Dispatch.TargetsOf(call)
-                        .SelectMany(body => graph.FunctionOf(body).Calls)
-                        .Where(IsAsync)
-                        .All(inner => IsInMemory(inner, new(call, callers)))
-                );
+            work.Contains(call)
+                ? _streams.AreInMemory(call, callers)
+                : FinalCallsOf(call, source) is []
+                    || RepeatsCall(call, callers)
+                    || (
+                        --budget > 0
+                        && graph
+                            .Dispatch.TargetsOf(call)
+                            .SelectMany(body => graph.FunctionOf(body).Calls)
+                            .Where(IsAsync)
+                            .All(inner => IsInMemory(inner, new(call, callers)))
+                    );
 
         // A recursive parser has passed its arguments on once by now.
         static bool RepeatsCall(FlowCall call, CallPath? callers) =>

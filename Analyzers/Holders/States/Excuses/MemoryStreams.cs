@@ -25,20 +25,23 @@ internal sealed class MemoryStreams(FlowGraph graph)
         call.Arguments.Skip(call.IsConstructor ? 1 : 0).OfType<Node>().Where(IsStream);
 
     private static bool IsStream(Node value) =>
-        value.Shape.Type.SelfAndBases().Any(type => type.Name is nameof(Stream) or nameof(TextReader) or nameof(TextWriter) && IsSystem(type));
+        value
+            .Shape.Type.SelfAndBases()
+            .Any(type => type.Name is nameof(Stream) or nameof(TextReader) or nameof(TextWriter) && IsSystem(type));
 
     private bool IsInMemory(Value stream, int depth) =>
-        CreationsOf(stream, depth).All(made =>
-            made?.Node.Construction is { Method: var constructor } creation
-            && constructor.IsLibrary()
-            && (
-                constructor.ContainingType.Name == nameof(MemoryStream)
-                || (
-                    StreamsOf(creation).Any()
-                    && StreamsOf(creation).All(inner => IsInMemory(made with { Node = inner }, depth - 1))
+        CreationsOf(stream, depth)
+            .All(made =>
+                made?.Node.Construction is { Method: var constructor } creation
+                && constructor.IsLibrary()
+                && (
+                    constructor.ContainingType.Name == nameof(MemoryStream)
+                    || (
+                        StreamsOf(creation).Any()
+                        && StreamsOf(creation).All(inner => IsInMemory(made with { Node = inner }, depth - 1))
+                    )
                 )
-            )
-        );
+            );
 
     /// <summary>The <c>new</c> expressions that an object can come from. Null stands for an origin that is not known.</summary>
     private IEnumerable<Value?> CreationsOf(Value value, int depth)
@@ -59,14 +62,17 @@ internal sealed class MemoryStreams(FlowGraph graph)
         var earlier = origin switch
         {
             { Node: { Allocation: Allocation.New, Construction: not null } } => null,
-            { Node.InputPort: >= 0 and var port, Calls: { } calls } => [ValueOf(calls.Call.Arguments[port], calls.Outer)],
-            { Node.ResultOf: var (call, port) } =>
-                from helper in graph.Dispatch.TargetsOf(call)
-                select ValueOf(graph.FunctionOf(helper).Outputs[port], new(call, origin.Calls)),
+            { Node.InputPort: >= 0 and var port, Calls: { } calls } =>
+            [
+                ValueOf(calls.Call.Arguments[port], calls.Outer),
+            ],
+            { Node.ResultOf: var (call, port) } => from helper in graph.Dispatch.TargetsOf(call)
+            select ValueOf(graph.FunctionOf(helper).Outputs[port], new(call, origin.Calls)),
             { Node.In: [{ Kind: EdgeKind.Load, Slot.Field: not null } load, ..] } => InField(load, origin.Calls, depth),
             _ => [null],
         };
-        return earlier?.DefaultIfEmpty().SelectMany(value => value is null ? [null] : CreationsOf(value, depth)) ?? [origin];
+        return earlier?.DefaultIfEmpty().SelectMany(value => value is null ? [null] : CreationsOf(value, depth))
+            ?? [origin];
     }
 
     /// <summary>What the constructor has put into a field that nothing else writes.</summary>

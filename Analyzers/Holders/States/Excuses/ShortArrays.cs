@@ -13,7 +13,11 @@ internal sealed class ShortArrays(FlowGraph graph, StoreIndex stores, HolderGrow
 
     /// <summary>Whether only such an array makes a store look as if it could grow.</summary>
     public bool Hold(Chain chain) =>
-        chain is { Arrival.Field: { Type: IArrayTypeSymbol { Rank: 1, ElementType: var element } } array, Payload.Write.Place: var place }
+        chain
+            is {
+                Arrival.Field: { Type: IArrayTypeSymbol { Rank: 1, ElementType: var element } } array,
+                Payload.Write.Place: var place
+            }
         && !graph.Shapes.Of(element).HasCollection
         && !graph.Shapes.Of(element).Grows
         && !AccessPath.Concat(place, chain.Payload.Path)!.Slots.Any(slot => slot != array && growth.IsCollection(slot))

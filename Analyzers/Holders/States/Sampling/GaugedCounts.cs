@@ -38,15 +38,19 @@ internal sealed class GaugedCounts(FlowGraph graph, Solver solver, StoreIndex st
     /// <summary>The same bytes go into another field, and only that one changes the number as they leave.</summary>
     private bool IsForOtherHolder(Chain store, AccessSlot number)
     {
-        return !Subtracts(store) && store.Identities.SelectMany(bytes => stores.Beside(store.Arrival.Field, bytes)).Any(Subtracts);
+        return !Subtracts(store)
+            && store.Identities.SelectMany(bytes => stores.Beside(store.Arrival.Field, bytes)).Any(Subtracts);
 
-        bool Subtracts(Chain holder) => removals.Of(holder.Arrival.Field!).Any(remover => UpdatesIn(remover, number).Any());
+        bool Subtracts(Chain holder) =>
+            removals.Of(holder.Arrival.Field!).Any(remover => UpdatesIn(remover, number).Any());
     }
 
     private IEnumerable<SyntaxNode> UpdatesIn(FlowFunction function, AccessSlot number)
     {
         var writes = graph.UsesOf(number, EdgeKind.Write).ToLookup(write => write.Function, write => write.Syntax);
-        var helpers = function.Calls.Where(call => graph.Dispatch.TargetsOf(call).Select(graph.FunctionOf).Any(writes.Contains));
+        var helpers = function.Calls.Where(call =>
+            graph.Dispatch.TargetsOf(call).Select(graph.FunctionOf).Any(writes.Contains)
+        );
         return writes[function].Concat(helpers.Select(call => call.Syntax));
     }
 
