@@ -1,7 +1,9 @@
+using System.Globalization;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Projects;
+using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
@@ -44,13 +46,42 @@ public sealed class MovedEntryTests
     public async Task OtherHolders_AreShown(string checkId, string targets, string members, int shown) =>
         Assert.Equal(shown, await CountFindingsAsync(checkId, targets, members));
 
-    private static async Task<int> CountFindingsAsync(string checkId, string targets, string members)
+    [Theory]
+    [InlineData("MT1010", "F:C._first", Field, "C._first")]
+    [InlineData("MT1010/await", "M:C.Send(System.Int32)", Await, "C.Send")]
+    [InlineData("MT1011", "F:C._some", "List<byte[]> _all = [];", "C._some")]
+    [InlineData("MT1010", "F:Other._first", Field, null)]
+    [InlineData("MT1010", "F:C._first", Field + "byte[]? _first;", null)]
+    public async Task RenamedHolder_IsShown_WithTheEntryThatNamesNoSymbol(
+        string checkId,
+        string target,
+        string members,
+        string? entry
+    )
+    {
+        var message = Assert
+            .Single(await FindingsAsync(checkId, target, members))
+            .GetMessage(CultureInfo.InvariantCulture);
+
+        if (entry is null)
+            Assert.DoesNotContain("baseline", message);
+        else
+            Assert.Contains(
+                $". The baseline accepts '{entry}', which the code no longer has. After a rename, run 'memtrace check --write-baseline'.",
+                message
+            );
+    }
+
+    private static async Task<int> CountFindingsAsync(string checkId, string targets, string members) =>
+        (await FindingsAsync(checkId, targets, members)).Count;
+
+    private static async Task<IReadOnlyList<Diagnostic>> FindingsAsync(string checkId, string targets, string members)
     {
         var entries = targets
             .Split(' ')
             .Select(target => BaselineFile.AttributeFor(Descriptors.MT1010UncountedHolder, target, checkId));
         var project = HolderRun.Project("App", $"{string.Concat(entries)}{HolderRun.Cache}public {Class}{members} }}");
         var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: true);
-        return (await AllAnalyzers.RunAsync(project, settings.AddTo(new([])))).Length;
+        return await AllAnalyzers.RunAsync(project, settings.AddTo(new([])));
     }
 }

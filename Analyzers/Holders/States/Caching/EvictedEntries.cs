@@ -116,7 +116,11 @@ internal sealed class EvictedEntries(
         if (removal.Selectors is [])
             return isReadFirst && Reads(chain, removal.Field);
 
-        List<Node> entry = [.. reads.Select(link => link.Step.Node), .. reads.Take(1).SelectMany(link => OwnersOf(link.Step.Node, removal.Field))];
+        List<Node> entry =
+        [
+            .. reads.Select(link => link.Step.Node),
+            .. reads.Take(1).SelectMany(link => OwnersOf(link.Step.Node, removal.Field)),
+        ];
         return (isReadFirst || !removal.Overwrites) && removal.Selectors.Exists(key => IsFromEntry(key) || IsRead(key));
 
         // _pages.Remove(victim.Id)
