@@ -35,6 +35,10 @@ public sealed class EvictedEntryTests
     )]
     [InlineData(Slots, "if (_slots[id] is { } old) _kept.Enqueue(old); _slots[id] = page;")]
     [InlineData(Slots, "_kept.Enqueue(Interlocked.Exchange(ref _slots[id], page));")]
+    [InlineData(
+        $"readonly byte[][] _slots = new byte[64][]; {Lends} byte[] Get(int id) {{ var page = _slots[id]; if (id > 9) file.ReadExactly(page); return page; }}",
+        "_kept.Enqueue(_slots[id]); _slots[id] = page;"
+    )]
     [InlineData(Segments, "if (_hot.Add(id, page) is { } old) _kept.Enqueue(old);")]
     [InlineData(
         $"struct Slot {{ public byte[] Data; }} readonly Slot[] _slots = new Slot[64]; {Lends} byte[] Get(int id) => _slots[id].Data;",

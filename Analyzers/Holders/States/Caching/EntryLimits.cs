@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using NumberTest = System.Func<Microsoft.CodeAnalysis.IOperation, bool>;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -14,37 +15,34 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     private const int MaxDepth = 3;
 
     /// <summary>The code that limits the holder of a chain. Null if none is seen to.</summary>
-    public SyntaxNode? Of(Chain chain) =>
-        FieldsOf(chain).Where(HasFixedCapacity).Select(_ => chain.Store.Syntax).FirstOrDefault()
-        ?? DropsOf(chain)
-            .Select(drop => TestAbove(drop.Function, drop.Syntax, IsNumberOfEntries, whenFull: true))
-            .FirstOrDefault(test => test is not null)
+    public SyntaxNode? Of(Chain chain)
+    {
+        if (FieldsOf(chain).Any(HasFixedCapacity))
+            return chain.Store.Syntax;
+        var beforeDrops = DropsOf(chain).SelectMany(drop => TestsAbove(drop.Function, drop.Syntax, IsNumberOfEntries));
+
         // if (_spare.Count < max) _spare.Add(page); drops the element before it enters.
-        ?? chain
-            .Frames.Select(frame =>
-                TestBefore(frame.Function, frame.Syntax, number => IsCountOf(number, chain), whenFull: false)
-            )
-            .FirstOrDefault(test => test is not null);
+        var beforeStore = chain.Frames.SelectMany(frame =>
+            TestsBefore(frame.Function, frame.Syntax, number => IsCountOf(number, chain), whenFull: false)
+        );
+        return beforeDrops.Concat(beforeStore).FirstOrDefault();
+    }
 
     /// <summary>The same for a test of any number that the class keeps, or for a removal of a computed excess.</summary>
-    public SyntaxNode? PossibleOf(Chain chain) =>
-        (
+    public SyntaxNode? PossibleOf(Chain chain)
+    {
+        var tests = DropsOf(chain).SelectMany(drop => TestsAbove(drop.Function, drop.Syntax, IsTotal));
+        var excesses =
             from drop in DropsOf(chain)
-            select TestAbove(drop.Function, drop.Syntax, IsTotal, whenFull: true)
-                ?? drop.Function.Control.Operations.OfType<IBinaryOperation>()
-                    .FirstOrDefault(term => RelatesToBound(term, drop.Function, number => IsCountOf(number, chain)))
-                    ?.Syntax
-        ).FirstOrDefault(code => code is not null);
+            from term in drop.Function.Control.Operations.OfType<IBinaryOperation>()
+            where RelatesToBound(term, drop.Function, number => IsCountOf(number, chain))
+            select term.Syntax;
+        return tests.Concat(excesses).FirstOrDefault();
+    }
 
     /// <summary>Whether some code runs only when the cache has too much.</summary>
     public bool MakesRoom(ElementRemoval removal) =>
-        TestAbove(
-            removal.Function,
-            removal.Syntax,
-            number => IsNumberOfEntries(number) || IsTotal(number),
-            whenFull: true
-        )
-            is not null;
+        TestsAbove(removal.Function, removal.Syntax, number => IsNumberOfEntries(number) || IsTotal(number)).Any();
 
     /// <summary>The holder, and the collection inside it if it is a class of the project.</summary>
     private static IEnumerable<AccessSlot> FieldsOf(Chain chain) =>
@@ -64,61 +62,59 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
                     && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag("caps") == true)
         );
 
-    private SyntaxNode? TestAbove(
+    /// <summary>The tests that let some code run only when a number has reached its bound, in its function and in the callers.</summary>
+    private IEnumerable<SyntaxNode> TestsAbove(
         FlowFunction function,
         SyntaxNode code,
-        Func<IOperation, bool> isNumber,
-        bool whenFull,
+        NumberTest isNumber,
         int depth = MaxDepth
-    ) =>
-        TestBefore(function, code, isNumber, whenFull)
-        ?? (
+    )
+    {
+        var inCallers =
             from call in depth > 0 && !function.IsLambda ? graph.CallersOf(function.Symbol) : []
             where !call.Caller.Project.IsTest
-            select TestAbove(call.Caller, call.Syntax, isNumber, whenFull, depth - 1)
-        ).FirstOrDefault(test => test is not null);
+            from test in TestsAbove(call.Caller, call.Syntax, isNumber, depth - 1)
+            select test;
+        return TestsBefore(function, code, isNumber, whenFull: true).Concat(inCallers);
+    }
 
-    private SyntaxNode? TestBefore(
+    private IEnumerable<SyntaxNode> TestsBefore(
         FlowFunction function,
         SyntaxNode code,
-        Func<IOperation, bool> isNumber,
+        NumberTest isNumber,
         bool whenFull
     ) =>
-        function
-            .GuardsOf(code)
-            .Find(guard => ValueWhenFull(guard.Test, function, isNumber, MaxDepth) == (guard.Outcome == whenFull))
-            ?.Test.Syntax;
+        from guard in function.GuardsOf(code)
+        where ValueWhenFull(guard.Test, function, isNumber, MaxDepth) == (guard.Outcome == whenFull)
+        select guard.Test.Syntax;
 
     /// <summary>The value of a condition when a number has reached its bound. Null if it does not compare that number with a bound.</summary>
-    private bool? ValueWhenFull(
-        IOperation condition,
-        FlowFunction function,
-        Func<IOperation, bool> isNumber,
-        int depth
-    ) => function.Code.Evaluate(condition, test => test switch
+    private bool? ValueWhenFull(IOperation condition, FlowFunction function, NumberTest isNumber, int depth)
+    {
+        return function.Code.Evaluate(condition, test => test switch
             {
-                IBinaryOperation comparison when RelatesToBound(comparison, function, isNumber) =>
-                    comparison.OperatorKind switch
-                    {
-                        BinaryOperatorKind.Equals => true,
-                        BinaryOperatorKind.NotEquals => false,
-                        var relation => Comparisons.Compare(
-                            relation,
-                            leftIsGreater: Has(comparison.LeftOperand, function, isNumber)
-                        ),
-                    },
-                IIsPatternOperation => new Comparisons(
-                    number => Has(number, function, isNumber),
-                    bound => bound is > 1
-                ).ValueOf(test),
-                { Type.SpecialType: SpecialType.System_Boolean }
-                    when depth > 0 && BodyOf(test) is { } helper && helper.Control.Results.ToList() is [var result] =>
-                    ValueWhenFull(result, helper, isNumber, depth - 1),
-                _ => null,
+                IBinaryOperation comparison => RelatesToBound(comparison, function, isNumber)
+                    ? Compare(comparison)
+                    : null,
+                IIsPatternOperation => new Comparisons(HasNumber, bound => bound is > 1).ValueOf(test),
+                _ => depth > 0 && BodyOf(test) is { } helper && helper.Control.Results.ToList() is [var result]
+                    ? ValueWhenFull(result, helper, isNumber, depth - 1)
+                    : null,
             });
 
+        bool HasNumber(IOperation value) => Has(value, function, isNumber);
+
+        bool? Compare(IBinaryOperation comparison) =>
+            comparison.OperatorKind switch
+            {
+                BinaryOperatorKind.Equals => true,
+                BinaryOperatorKind.NotEquals => false,
+                var relation => Comparisons.Compare(relation, leftIsGreater: HasNumber(comparison.LeftOperand)),
+            };
+    }
+
     /// <summary><c>Count > 0</c> only asks for an element, and <c>i &lt; Count</c> for the next one.</summary>
-    private bool RelatesToBound(IBinaryOperation term, FlowFunction function, Func<IOperation, bool> isNumber)
+    private bool RelatesToBound(IBinaryOperation term, FlowFunction function, NumberTest isNumber)
     {
         return term.LeftOperand.Type is { } type
             && NumericTypes.IsNumeric(type)
@@ -135,21 +131,22 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     }
 
     /// <summary>Whether a value is such a number, a sum with one, or a property that returns one.</summary>
-    private bool Has(IOperation value, FlowFunction function, Func<IOperation, bool> isNumber, int depth = MaxDepth) =>
-        function.Code.Resolve(value) switch
-        {
-            var number when isNumber(number) => true,
-            IBinaryOperation or IIncrementOrDecrementOperation or IArgumentOperation when depth > 0 => function
-                .Code.Resolve(value)
-                .ChildOperations.Any(term => Has(term, function, isNumber, depth - 1)),
-            var read when depth > 0 && BodyOf(read) is { } helper => helper.Control.Results.Any(result =>
-                Has(result, helper, isNumber, depth - 1)
-            ),
-            IInvocationOperation { Arguments: [{ Parameter.RefKind: not RefKind.None } place, ..] } => isNumber(
-                place.Value
-            ),
-            _ => false,
-        };
+    private bool Has(IOperation value, FlowFunction function, NumberTest isNumber, int depth = MaxDepth)
+    {
+        var number = function.Code.Resolve(value);
+        if (isNumber(number) || depth == 0)
+            return isNumber(number);
+        if (BodyOf(number) is { } helper)
+            return helper.Control.Results.Any(result => Has(result, helper, isNumber, depth - 1));
+
+        // Volatile.Read(ref _count) has its number in an argument.
+        return number
+                is IBinaryOperation
+                    or IIncrementOrDecrementOperation
+                    or IInvocationOperation
+                    or IArgumentOperation
+            && number.ChildOperations.Any(term => Has(term, function, isNumber, depth - 1));
+    }
 
     private FlowFunction? BodyOf(IOperation read) =>
         ExpressionReader.SymbolOf(read) is { IsAbstract: false } member
@@ -172,20 +169,26 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
     /// <summary>A number in a field of the class that its members add to.</summary>
     private bool IsTotal(IOperation number) => ChangesOf(number).Any();
 
-    private IEnumerable<IOperation> ChangesOf(IOperation number) =>
-        from read in number
-            is IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation, Member: var member }
-        && graph.Shapes.HasSource(member)
-            ? graph
-                .UsesOf(AccessSlot.Of(member), EdgeKind.Load)
-                .Concat(graph.UsesOf(AccessSlot.Of(member), EdgeKind.Write))
-            : []
-        let use = read.Function.Code.OperationOf(read.Syntax)
-        let change = use is ICompoundAssignmentOperation ? use
-        : use?.Parent is IArgumentOperation { Parameter.RefKind: RefKind.Ref } argument ? argument.Parent
-        : use?.Parent as IIncrementOrDecrementOperation
-        where change is not null
-        select change;
+    private IEnumerable<IOperation> ChangesOf(IOperation number)
+    {
+        if (
+            number is not IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation } own
+            || !graph.Shapes.HasSource(own.Member)
+        )
+            return [];
+        return graph
+            .UsesOf(AccessSlot.Of(own.Member), EdgeKind.Load)
+            .Select(read => ChangeOf(read.Function.Code.OperationOf(read.Syntax)))
+            .OfType<IOperation>();
+
+        static IOperation? ChangeOf(IOperation? read) =>
+            read?.Parent switch
+            {
+                IArgumentOperation { Parameter.RefKind: RefKind.Ref } argument => argument.Parent,
+                ICompoundAssignmentOperation change when change.Target == read => change,
+                var other => other as IIncrementOrDecrementOperation,
+            };
+    }
 
     /// <summary><c>_count++</c>, <c>_count -= 1</c>, <c>Interlocked.Increment(ref _count)</c></summary>
     private static bool IsStepOfOne(IOperation change) =>

@@ -24,7 +24,7 @@ internal sealed class EvictedEntries(
     public ElementRemoval? EvictionOf(Chain chain) =>
         (
             from storage in caches.CacheAtStartOf(chain) is { } cache ? StorageOf(cache, chain) : []
-            where storage != chain.Arrival.Field && !IsPromotion(storage, chain.Arrival.Field!)
+            where !Enters(chain, storage) && !IsPromotion(storage, chain.Arrival.Field!)
             from frame in chain.Frames
             from field in BuffersReadBy(chain, storage).Prepend(storage)
             from removal in removals.In(frame.Function, field)
@@ -69,10 +69,13 @@ internal sealed class EvictedEntries(
     /// <summary>The collections that the cache lends from, also inside a collection class that the chain reads.</summary>
     private IEnumerable<AccessSlot> StorageOf(INamedTypeSymbol cache, Chain chain) =>
         caches
-            .Storage.Select(stored => stored.Key)
+            .StorageOf(cache)
+            .Union(LoadsOf(chain).Select(load => load.Slot!).Where(caches.Storage.Contains))
             .Where(storage => caches.IsCollection(storage) && !caches.IsInEntry(storage))
-            .Where(storage => SymbolFacts.Same(caches.CacheOf(storage), cache) || Reads(chain, storage))
             .Where(HasEntries);
+
+    /// <summary>A collection class that grows moves its elements into a new array. Its objects are not told apart.</summary>
+    private static bool Enters(Chain chain, AccessSlot storage) => chain.Payload.Write!.Holder!.Slots.Contains(storage);
 
     /// <summary><c>_victims.Remove(id, out var page); _pages[id] = page;</c> caches the entry again.</summary>
     private bool IsPromotion(AccessSlot from, AccessSlot to) =>

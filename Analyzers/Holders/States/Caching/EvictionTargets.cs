@@ -1,6 +1,6 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -50,7 +50,7 @@ internal sealed class EvictionTargets
             : null;
 
     /// <param name="chain">It brings an entry that is evicted, on its way or later.</param>
-    public Target Judge(Chain chain)
+    public EvictionTarget Judge(Chain chain)
     {
         var (holder, cache) = (chain.Arrival.Field!, _caches.CacheAtStartOf(chain)!);
         var use = FreeLists.UseOf(holder);
@@ -87,26 +87,27 @@ internal sealed class EvictionTargets
             && !ElementRemovals.SelectorsOf(code.OperationOf(frame.Syntax)).Any(stored => code.AreAlike(stored, key));
     }
 
-    /// <summary>Whether a new entry is added to a count. The count of a queue of evicted entries does not make the cache count.</summary>
+    /// <summary>Whether the code that inserts new entries adds to a count.</summary>
     public bool CountsBytes(INamedTypeSymbol cache) =>
-        _countsBytes.GetOrCompute(cache, _ =>
-            (
-                from storage in _caches.Storage.Select(stored => stored.Key)
-                where SymbolFacts.Same(_caches.CacheOf(storage), cache)
-                let ofOthers = _stores
-                    .FromStorage.Where(store =>
-                        store.Arrival.Field != storage
-                        && !_stores.SiblingsOf(store).Any(other => other.Arrival.Field == storage)
-                    )
-                    .SelectMany(_counts.Along)
-                    .Where(count => !count.IsEnd)
-                    .Select(count => count.Syntax)
-                from user in _graph.UsesOf(storage, EdgeKind.Load).Select(read => read.Function).Distinct()
-                where !_caches.IsCollection(storage) || Entries.GetsNewEntries(storage)
-                from addition in _counts.AdditionsIn(user).Except(ofOthers)
-                select addition
-            ).Any()
-        );
+        _countsBytes.GetOrCompute(cache, _ => _caches.StorageOf(cache).Any(CountsNewEntries));
+
+    /// <summary>The count of a queue of evicted entries may be in the same member. It does not make the cache count.</summary>
+    private bool CountsNewEntries(AccessSlot storage)
+    {
+        var ofOtherHolders =
+            from store in _stores.FromStorage
+            where _stores.SiblingsOf(store).Prepend(store).All(same => same.Arrival.Field != storage)
+            from count in _counts.Along(store)
+            where !count.IsEnd
+            select count.Syntax;
+        var additions = _graph
+            .UsesOf(storage, EdgeKind.Load)
+            .SelectMany(read => _counts.AdditionsIn(read.Function))
+            .ToList();
+        return additions is not []
+            && (!_caches.IsCollection(storage) || Entries.GetsNewEntries(storage))
+            && additions.Except(ofOtherHolders).Any();
+    }
 
     /// <summary>A stream that gets the bytes stands for a file.</summary>
     private bool IsIntoCollection(Chain chain) =>
@@ -136,9 +137,7 @@ internal sealed class EvictionTargets
         EvictionOf(chain) is { } eviction && !_limits.MakesRoom(eviction)
             ? _stores
                 .FromStorage.FirstOrDefault(back =>
-                    back.Arrival.Field == eviction.Field
-                    && back.Start is Solving.SourceScope start
-                    && start.Storage == chain.Arrival.Field
+                    back.Arrival.Field == eviction.Field && ((SourceScope)back.Start).Storage == chain.Arrival.Field
                 )
                 ?.Store.Syntax
             : null;
@@ -146,7 +145,7 @@ internal sealed class EvictionTargets
 
 /// <param name="Kind">What a collection of evicted entries is.</param>
 /// <param name="Evidence">The code that shows it.</param>
-internal sealed record Target(TargetKind Kind, SyntaxNode? Evidence);
+internal sealed record EvictionTarget(TargetKind Kind, SyntaxNode? Evidence);
 
 internal enum TargetKind
 {

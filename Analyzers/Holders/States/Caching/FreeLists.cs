@@ -12,31 +12,38 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
     /// <summary>How many calls away a use may be.</summary>
     private const int MaxDepth = 4;
 
-    private readonly Dictionary<AccessSlot, Use> _ofCollection = [];
-    private readonly Dictionary<(Node, int, bool), List<Use>> _ofValue = [];
+    private readonly Dictionary<AccessSlot, BytesUse> _ofCollection = [];
+    private readonly Dictionary<(Node, int, bool), List<BytesUse>> _ofValue = [];
 
-    public Use UseOf(AccessSlot collection) => _ofCollection.GetOrCompute(collection, Judge);
+    public BytesUse UseOf(AccessSlot collection) => _ofCollection.GetOrCompute(collection, Judge);
 
-    private Use Judge(AccessSlot collection)
+    private BytesUse Judge(AccessSlot collection)
     {
         var takers = removals.Of(collection).Where(removal => !removal.Overwrites).Select(one => one.Function).ToList();
-        var uses = (
-            from read in graph.UsesOf(collection, EdgeKind.Load)
-            from use in FirstUsesOf(read.To, MaxDepth, leavesFunction: true)
-            select use.Kind == UseKind.Lent && !takers.Contains(read.Function) ? use with { Kind = UseKind.Read } : use
-        ).ToList();
+        var uses = graph
+            .UsesOf(collection, EdgeKind.Load)
+            .SelectMany(read =>
+                !takers.Contains(read.Function) && IsLentAsItIs(read.To)
+                    ? [new(UseKind.Read, read.Syntax)]
+                    : FirstUsesOf(read.To, MaxDepth, leavesFunction: true)
+            )
+            .ToList();
+        var worst = uses.OrderByDescending(use => use.Kind).FirstOrDefault() ?? new(UseKind.Unknown, null);
 
-        var isReused = uses.Exists(use => use.Kind is UseKind.Overwritten or UseKind.Lent or UseKind.Kept);
-        var first = uses.OrderByDescending(use => use.Kind).FirstOrDefault();
-        return first?.Kind switch
-        {
-            // Nothing takes an element out, or it goes to other code and never comes back.
-            _ when takers is [] => new(UseKind.Read, first?.Syntax),
-            not UseKind.Overwritten when IsLookupTable(collection) => new(UseKind.Read, first?.Syntax),
-            UseKind.Unknown when !isReused => first with { Kind = UseKind.Read },
-            null => new(UseKind.Unknown, null),
-            _ => first,
-        };
+        // An array has no removal: its owner moves an index.
+        var onlyGrows = takers is [] && collection.Type is not IArrayTypeSymbol;
+        var isLookedUp = worst.Kind != UseKind.Overwritten && IsLookupTable(collection);
+        var isSentAway = uses is [_, ..] && uses.TrueForAll(use => use.Kind == UseKind.Unknown);
+        return onlyGrows || isLookedUp || isSentAway ? worst with { Kind = UseKind.Read } : worst;
+    }
+
+    /// <summary>A lender returns the value on some path that does not load other bytes into it. That is a hit.</summary>
+    private bool IsLentAsItIs(Node value)
+    {
+        var uses = UsesOf(value, MaxDepth, leavesFunction: true);
+        var overwrites = uses.Where(use => use.Kind == UseKind.Overwritten).Select(use => use.Syntax!);
+        return uses.Exists(use => use.Kind == UseKind.Lent)
+            && !value.Function.PathSearchFor(overwrites).AlwaysFollows(value.Syntax);
     }
 
     /// <summary>A dictionary of lists may have free buffers by their size.</summary>
@@ -45,22 +52,26 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         && ValueShape.IsDictionary(type)
         && graph.Shapes.Of(type).Parts is [{ Parts: [_, { HasCollection: false }] }];
 
-    /// <summary>The uses in the function of a value that no overwrite precedes. A call stands for the uses in its helper.</summary>
-    private List<Use> FirstUsesOf(Node value, int depth, bool leavesFunction) =>
-        _ofValue.GetOrCompute((value, depth, leavesFunction), _ =>
-        {
-            var uses = Graphs
-                .Closure([value], part => NextOf(part).Where(MayHaveBytes))
-                .SelectMany(part => UsesAt(part, depth, leavesFunction))
-                .ToList();
-            var overwrites = uses.FindAll(use => use.Kind == UseKind.Overwritten);
-            return uses.FindAll(use =>
-                use.Kind == UseKind.Overwritten || !overwrites.Exists(one => Precedes(one, use))
-            );
+    /// <summary>The overwrites of a value, and the other uses that none of them precedes.</summary>
+    private List<BytesUse> FirstUsesOf(Node value, int depth, bool leavesFunction)
+    {
+        var uses = UsesOf(value, depth, leavesFunction);
+        var overwrites = uses.FindAll(use => use.Kind == UseKind.Overwritten);
+        return uses.FindAll(use => use.Kind == UseKind.Overwritten || !overwrites.Exists(one => Precedes(one, use)));
 
-            bool Precedes(Use overwrite, Use use) =>
-                use.Syntax is null || value.Function.Control.IsBefore(overwrite.Syntax!, use.Syntax);
-        });
+        bool Precedes(BytesUse overwrite, BytesUse use) =>
+            use.Syntax is null || value.Function.Control.IsBefore(overwrite.Syntax!, use.Syntax);
+    }
+
+    /// <summary>A call stands for the first uses in its helper.</summary>
+    private List<BytesUse> UsesOf(Node value, int depth, bool leavesFunction) =>
+        _ofValue.GetOrCompute((value, depth, leavesFunction), _ =>
+            [
+                .. Graphs
+                    .Closure([value], part => NextOf(part).Where(MayHaveBytes))
+                    .SelectMany(part => UsesAt(part, depth, leavesFunction)),
+            ]
+        );
 
     /// <summary>The values that are the same element, a part or a view of it, or a new object around it.</summary>
     private IEnumerable<Node> NextOf(Node value) =>
@@ -93,40 +104,39 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
     private bool MayHaveBytes(Node value) =>
         value.Sink is null && (value.Shape.Holds(ShapeKind.Any) || graph.Shapes.Has(value.Shape, ShapeKind.Bytes));
 
-    private IEnumerable<Use> UsesAt(Node value, int depth, bool leavesFunction)
+    private IEnumerable<BytesUse> UsesAt(Node value, int depth, bool leavesFunction)
     {
-        var ofEdges = value.In.Select(OverwriteBy).Concat(value.Out.Select(UseBy)).OfType<Use>();
+        var ofEdges = value.In.Select(OverwriteBy).Concat(value.Out.Select(UseBy)).OfType<BytesUse>();
         var inCalls = value.ArgumentOf.SelectMany(use => UsesIn(use.Call, use.Port, depth));
         var port = leavesFunction ? Array.IndexOf(value.Function.Outputs, value) : -1;
         return ofEdges.Concat(inCalls).Concat(port < 0 ? [] : UsesAfter(value.Function, port, depth));
     }
 
     /// <summary><c>source.CopyTo(page)</c>, <c>frame.Data = loaded</c></summary>
-    private static Use? OverwriteBy(Edge edge) =>
-        edge
-            is { Kind: EdgeKind.Fill, IsPossible: false }
-                or { Kind: EdgeKind.Write, From.Shape.Kind: ShapeKind.Bytes, Slot.Field: not null }
+    private static BytesUse? OverwriteBy(Edge edge)
+    {
+        var replacesBuffer = edge is { Kind: EdgeKind.Write, From.Shape.Kind: ShapeKind.Bytes, Slot.Field: not null };
+        return replacesBuffer || edge is { Kind: EdgeKind.Fill, IsPossible: false }
             ? new(UseKind.Overwritten, edge.Syntax)
             : null;
+    }
 
-    private static Use? UseBy(Edge edge) =>
-        edge switch
+    private static BytesUse? UseBy(Edge edge)
+    {
+        var isOfBytes = edge is { From.Shape.Kind: ShapeKind.Bytes, IsPossible: false };
+        UseKind? kind = edge.Kind switch
         {
-            { Kind: EdgeKind.Copy or EdgeKind.Fill or EdgeKind.Flatten, IsPossible: false }
-                when edge.From.Shape.Kind == ShapeKind.Bytes || edge.Kind == EdgeKind.Flatten => new(
-                UseKind.Read,
-                edge.Syntax
-            ),
-            { Kind: EdgeKind.Move, From.Shape.Kind: ShapeKind.Bytes, To.Shape.Kind: ShapeKind.Number } => new(
-                UseKind.Read,
-                edge.Syntax
-            ),
-            { Kind: EdgeKind.Invoke, To.Lambda: null } => new(UseKind.Unknown, edge.Syntax),
-            { Kind: EdgeKind.Write } when !IsLocal(edge.To) => new(UseKind.Kept, edge.Syntax),
+            EdgeKind.Copy or EdgeKind.Fill when isOfBytes => UseKind.Read,
+            EdgeKind.Move when isOfBytes && edge.To.Shape.Kind == ShapeKind.Number => UseKind.Read,
+            EdgeKind.Flatten when !edge.IsPossible => UseKind.Read,
+            EdgeKind.Invoke when edge.To.Lambda is null => UseKind.Unknown,
+            EdgeKind.Write when !IsLocal(edge.To) => UseKind.Kept,
             _ => null,
         };
+        return kind is null ? null : new(kind.Value, edge.Syntax);
+    }
 
-    private IEnumerable<Use> UsesIn(FlowCall call, int port, int depth)
+    private IEnumerable<BytesUse> UsesIn(FlowCall call, int port, int depth)
     {
         if (call.Method.IsLibrary() && call.Method.MethodKind != MethodKind.DelegateInvoke)
             return UseInLibrary(call, port) is { } kind ? [new(kind, call.Syntax)] : [];
@@ -157,7 +167,7 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
     }
 
     /// <summary>These come after all uses in the function itself, so they have no place in it.</summary>
-    private IEnumerable<Use> UsesAfter(FlowFunction function, int port, int depth)
+    private IEnumerable<BytesUse> UsesAfter(FlowFunction function, int port, int depth)
     {
         if (function.Project.IsSource(function.Symbol, port))
             return [new(UseKind.Lent, null)];
@@ -174,7 +184,7 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
 
 /// <param name="Kind">What happens to the bytes.</param>
 /// <param name="Syntax">Where. Null if that is after the function has returned.</param>
-internal sealed record Use(UseKind Kind, SyntaxNode? Syntax);
+internal sealed record BytesUse(UseKind Kind, SyntaxNode? Syntax);
 
 /// <summary>A later member speaks more against a free list.</summary>
 internal enum UseKind

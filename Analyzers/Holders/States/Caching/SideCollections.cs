@@ -21,7 +21,7 @@ internal sealed class SideCollections(
 )
 {
     private readonly Dictionary<AccessSlot, Standing> _standings = [];
-    private readonly Dictionary<Chain, Target?> _targets = [];
+    private readonly Dictionary<Chain, EvictionTarget?> _targets = [];
 
     /// <summary>Whether the cache's count may end, or never begins, while the holder has the bytes.</summary>
     public bool NeedsOwnCount(Chain chain) =>
@@ -30,7 +30,7 @@ internal sealed class SideCollections(
         && (IsOwnCopy(chain) || StandingOf(chain).MayOutlive || targets.EvictionOf(chain) is not null);
 
     /// <summary>What the holder is, if it gets an evicted entry, or keeps one after an eviction that subtracts nothing. Otherwise null.</summary>
-    public Target? TargetOf(Chain chain) =>
+    public EvictionTarget? TargetOf(Chain chain) =>
         _targets.GetOrCompute(chain, _ =>
             graph.Projects.Level.FindsEvictedEntries
             && caches.CacheAtStartOf(chain) is { } cache
