@@ -52,6 +52,10 @@ public sealed class EvictedEntryTests
         $"record Entry(int Id, List<byte[]> Rows); readonly Dictionary<int, Entry> _all = []; readonly Queue<Entry> _order = []; {Lends} List<byte[]> Get(int id) => _all[id].Rows;",
         "var old = _order.Dequeue(); _all.Remove(old.Id); _kept.Enqueue(old.Rows[0]);"
     )]
+    [InlineData(
+        $"record Entry(int Id, byte[] Data); readonly Dictionary<int, Entry> _all = []; readonly Queue<Entry> _order = []; {Lends} byte[] Get(int id) => _all[id].Data; public void Forget(int id) => _all.Remove(id);",
+        "var entry = new Entry(id, page); _all[id] = entry; _order.Enqueue(entry); if (_order.Count > 9) { var old = _order.Dequeue(); _all.Remove(old.Id); _kept.Enqueue(old.Data); }"
+    )]
     public void EntryThatWaitsAfterItsEviction_IsUncountedFromLevel10(string storage, string put)
     {
         Assert.Equal(["_kept Uncounted"], OpenHolders(storage, put, "1.0"));

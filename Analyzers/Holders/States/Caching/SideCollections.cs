@@ -72,9 +72,8 @@ internal sealed class SideCollections(
 
     /// <summary>Whether the holder is no free list: it has a new copy, an entry that is still cached, or one that is looked up later.</summary>
     public bool IsKeptForItsContent(Chain chain) =>
-        TargetOf(chain) is not null
-        || NeedsOwnCount(chain)
-            && (IsOwnCopy(chain) || !LeavesStorage(chain) || targets.FreeLists.IsLookupTable(chain.Arrival.Field));
+        NeedsOwnCount(chain)
+        && (IsOwnCopy(chain) || !LeavesStorage(chain) || targets.FreeLists.IsLookupTable(chain.Arrival.Field));
 
     /// <summary>Whether the holder gets evicted entries, and cannot be the store behind the cache, because nothing looks them up there.</summary>
     public bool IsQueueOfEvicted(Chain chain) =>
@@ -119,8 +118,11 @@ internal sealed class SideCollections(
         && (start.Content == Content.Bytes || (start.Entry is { } entry && graph.Shapes.Has(entry, ShapeKind.Bytes)));
 
     /// <summary>A collection that is a holder starts a second flow, which knows its count. That one judges the next holder.</summary>
+    /// <remarks>Where nothing is subtracted, the collection may be a limited part of the cache, from which no flow starts.</remarks>
     private bool ComesFromOtherHolder(Chain chain) =>
-        chain.Start is SourceScope { Storage: { } origin } && StandingOf(origin).MayOutlive;
+        chain.Start is SourceScope { Storage: { } origin }
+        && StandingOf(origin).MayOutlive
+        && caches.StorageBeside(origin).Append(origin).Any(entries => fields.SubtractorsOf(entries) is not []);
 
     /// <summary>A wait for the write-back of a copy is the cache's own work.</summary>
     private bool IsOwnCopy(Chain chain) =>
