@@ -107,6 +107,30 @@ public sealed class EvictedEntryTests
             )
         );
 
+    [Fact]
+    public void SecondTier_IsAHolderOfEvictedEntries_AlthoughItLimitsThem()
+    {
+        const string Tier = $$"""
+            public class Tier
+            {
+                readonly Cache _below = new(Stream.Null);
+                readonly Queue<byte[]> _victims = [];
+                public Tier() => _below.Evicted += old => { _victims.Enqueue(old); if (_victims.Count > 9) _victims.Dequeue(); };
+                {{Lends}} byte[] Get(int id) => _victims.FirstOrDefault() ?? _below.Get(id);
+            }
+            """;
+
+        Assert.Equal(
+            ["_victims Uncounted"],
+            OpenHolders(
+                Pages + "public event Action<byte[]>? Evicted;",
+                "if (_pages.Remove(id, out var old)) Evicted?.Invoke(old);",
+                "1.0",
+                Tier
+            )
+        );
+    }
+
     [Theory]
     [InlineData("0.9", "file.ReadExactly(_spare.Pop());", "MT1011 MT5001")]
     [InlineData("1.0", "file.ReadExactly(_spare.Pop());", "")]
@@ -133,10 +157,15 @@ public sealed class EvictedEntryTests
         Assert.Equal(rules, string.Join(' ', findings.Select(finding => finding.Id).Distinct().Order()));
     }
 
-    private static IEnumerable<string> OpenHolders(string storage, string put, string level)
+    private static IEnumerable<string> OpenHolders(
+        string storage,
+        string put,
+        string level,
+        string others = OtherClasses
+    )
     {
         var source = $$"""
-            {{OtherClasses}}
+            {{others}}
             public class Cache(Stream file)
             {
                 {{storage}}

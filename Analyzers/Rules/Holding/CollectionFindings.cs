@@ -25,13 +25,13 @@ internal sealed class CollectionFindings
         CancellationToken cancellation
     )
     {
-        (_holders, _holdersAt) = (
-            holders,
-            (from holder in holders.Holders from place in holder.Declarations select (place, holder)).ToLookup(
-                pair => pair.place,
-                pair => pair.holder
-            )
-        );
+        // A field's own holder comes before those that it is a second name for.
+        var declared =
+            from holder in holders.Holders
+            from place in holder.Declarations
+            orderby place != holder.Location
+            select (Place: place, Holder: holder);
+        (_holders, _holdersAt) = (holders, declared.ToLookup(pair => pair.Place, pair => pair.Holder));
         ImmutableArray<BufferCollection> listed = [];
         Failure = Failures.Catch(() => listed = BufferCollections.In(holders.NewGraph(cancellation), projects));
         Collections = [.. listed.Select(WithVerdictOfFlows)];

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
@@ -57,9 +58,9 @@ internal sealed class EvictionTargets
         if (use.Kind == UseKind.Overwritten && !chain.Payload.IsCopy)
             return new(TargetKind.FreeList, use.Syntax);
 
-        // What a caller or the handler of an event keeps is lent, whatever limits it has.
-        var isEmptiedByCache = _caches.IsInCache(holder) || _emptying.IsEmptiedBy(holder, cache);
-        if (!isEmptiedByCache && !chain.Payload.Write!.Place!.Slots.Any(_caches.IsInCache))
+        // What a caller, a second tier or the handler of an event keeps is lent, whatever limits it has.
+        var isEmptiedByCache = IsOwn(holder) || _emptying.IsEmptiedBy(holder, cache);
+        if (!isEmptiedByCache && !chain.Payload.Write!.Place!.Slots.Any(IsOwn))
             return new(TargetKind.Holder, null);
 
         var countsBytes = CountsBytes(cache);
@@ -74,6 +75,8 @@ internal sealed class EvictionTargets
         return !countsBytes && ReturnOf(chain) is { } back
             ? new(TargetKind.PossiblyPinned, back)
             : new(TargetKind.Holder, null);
+
+        bool IsOwn(AccessSlot field) => SymbolFacts.Same(_caches.CacheOf(field), cache);
     }
 
     /// <summary><c>_victims[oldest] = victim; _victims.Remove(id);</c>: the caller names the entry that is removed, and did not name the victim.</summary>
