@@ -18,6 +18,7 @@ public sealed class Level10Tests
     private static readonly string s_manyPaths = $$"""
         public class Applier(MemTrace.EntryCache log, MemTrace.MemoryTrace trace)
         {
+            public void Stop() { }
             public void Apply(bool[] flags)
             {
                 {{string.Concat(
@@ -51,6 +52,7 @@ public sealed class Level10Tests
 
     [Theory]
     [InlineData("MT5002/paths", "M:Applier.Apply(System.Boolean[])", "")]
+    [InlineData("MT5002/paths", "M:Old.Applier.Apply(System.Boolean[])", "")]
     [InlineData("MT5002/lender", "M:Applier.Apply(System.Boolean[])", "MT5002")]
     [InlineData("MT5002/paths", "M:Applier.Other", "MT5002")]
     public async Task BaselineEntry_NamesTheMemberWithTooManyPaths(string checkId, string target, string rules) =>
@@ -61,6 +63,19 @@ public sealed class Level10Tests
                 "1.0"
             )
         );
+
+    [Theory]
+    [InlineData("M:Applier.Apply(System.Boolean[])", 1)]
+    [InlineData("M:Applier.Stop", 0)]
+    public void BaselineEntry_IsInUse_OnlyAtTheMemberWithTooManyPaths(string member, int accepted)
+    {
+        var project = HolderRun.Project("App", s_manyPaths);
+        var entries = SharedAnalysis.Of(project, AtLevel.Latest).Holders(HolderRun.Token).Entries;
+
+        var targets = entries.MatchIn(project, HolderRun.Token).TargetsOf([new("MT5002/paths", member)]);
+
+        Assert.Equal(accepted, targets.Sum(target => entries.CountAcceptedBy(target, HolderRun.Token)));
+    }
 
     [Fact]
     public async Task RetryLoop_DoesNotUseUpTheBudget() =>

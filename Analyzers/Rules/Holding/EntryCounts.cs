@@ -24,9 +24,12 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
                 .Names.SelectMany(fields => fields)
                 .FirstOrDefault(field => target.Contains(field.Locations[0]))
             select MemberPart.OfHolder(holder.Kind, named ?? holder.Symbol) ?? (object)holder.Location;
+        var inTarget = paths
+            .FindingsIn(target.Declarations.Select(code => code.SyntaxTree), cancellation)
+            .Where(finding => target.Contains(finding.Location));
         var borrows =
-            from kept in paths.FindingsIn(target.Declarations.Select(code => code.SyntaxTree), cancellation)
-            where kept.Kind == FindingKind.BorrowKept && target.Contains(kept.Location) && !paths.Refutes(kept)
+            from kept in inTarget
+            where kept.Kind == FindingKind.BorrowKept && !paths.Refutes(kept)
             select paths.PartOf(kept) ?? (object)kept.Location;
         return target.Entry switch
         {
@@ -35,6 +38,7 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
             && entry.Part is null
                 ? type.GetMembers().OfType<IFieldSymbol>().Count()
                 : 1,
+            { Part: LimitEntries.Paths } => inTarget.Any(finding => finding.IsOutOfBudget) ? 1 : 0,
             { Part: { } part } => holders.Concat(borrows).Contains(new MemberPart(target.Member, part)) ? 1 : 0,
             var entry => (entry.IsOf(Descriptors.MT1007BorrowKept) ? borrows : holders).Distinct().Count(),
         };

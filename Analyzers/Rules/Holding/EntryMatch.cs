@@ -23,7 +23,10 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     /// <summary>Leaves out the entries that have no target, and those for a lender, which can be in any assembly.</summary>
     public List<EntryTarget> TargetsOf(IEnumerable<HolderEntry> entries)
     {
-        var all = entries.Where(entry => !entry.IsOf(Descriptors.MT5002AnalysisStopped)).Distinct().ToList();
+        var all = entries
+            .Where(entry => !entry.IsOf(Descriptors.MT5002AnalysisStopped) || entry.Part == LimitEntries.Paths)
+            .Distinct()
+            .ToList();
         var targets = all.Select(NamedBy).OfType<EntryTarget>().ToList();
         HashSet<HolderEntry> taken = [.. targets.Select(target => target.Current)];
 

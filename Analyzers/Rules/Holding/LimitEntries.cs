@@ -6,6 +6,9 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <remarks>The entry is for a <see cref="MemberPart"/>. The compiler would apply a plain one to the limits of other lenders in that member.</remarks>
 internal static class LimitEntries
 {
+    /// <summary>The part of a member whose paths use up their budget. That entry names the member, as an entry for a holder does.</summary>
+    public const string Paths = "paths";
+
     private const string Lender = "lender";
 
     public static MemberPart? PartFor(Holder limit) => MemberPart.In(limit.Stores[0].Source.OriginalDefinition, Lender);

@@ -39,7 +39,7 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
         foreach (var place in places.Distinct())
         {
             var member = MemberAt(place, model, cancellation);
-            var part = MemberPart.In(member, "paths");
+            var part = MemberPart.In(member, LimitEntries.Paths);
             if (!analysis.Holders(cancellation).Acceptances.HasEntryForPart(Descriptor, place, part))
                 file.ReportDiagnostic(DiagnosticFor(member, place, part));
         }
