@@ -23,7 +23,10 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     /// <summary>Leaves out the entries that have no target, and those for a lender, which can be in any assembly.</summary>
     public List<EntryTarget> TargetsOf(IEnumerable<HolderEntry> entries)
     {
-        var all = entries.Where(entry => !entry.IsOf(Descriptors.MT5002AnalysisStopped)).Distinct().ToList();
+        var all = entries
+            .Where(entry => !entry.IsOf(Descriptors.MT5002AnalysisStopped) || entry.Part == LimitEntries.Paths)
+            .Distinct()
+            .ToList();
         var targets = all.Select(NamedBy).OfType<EntryTarget>().ToList();
         HashSet<HolderEntry> taken = [.. targets.Select(target => target.Current)];
 
@@ -46,7 +49,7 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     }
 
     /// <summary><c>M:Shop.Outbox`1.Send(System.Int32)</c> gives <c>Outbox</c> and <c>Send</c>. A type has no member name.</summary>
-    private static (string Type, string Member, bool IsMethod) NamesOf(string id)
+    public static (string Type, string Member, bool IsMethod) NamesOf(string id)
     {
         // The name of an explicit implementation starts with its interface and a '#'.
         var names = id.Split('(', '~')[0].Split(':', '.').Select(name => name.Split('#')[^1].Split('`')[0]);
