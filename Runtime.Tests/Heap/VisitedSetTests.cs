@@ -88,6 +88,9 @@ public sealed class VisitedSetTests : IDisposable
         // A large generation 2 has room for what is promoted.
         byte[][] ballast = [.. Enumerable.Range(0, 1000).Select(_ => new byte[80_000])];
         object[] old = OldObjects(FirstStage);
+
+        // The collection that promotes the ballast uses up the room. Only the next one sizes it by the ballast.
+        GC.Collect();
         _set.Clear();
         Assert.Equal(old.Length, old.Count(_set.Add));
         List<object> added = [];
