@@ -83,9 +83,10 @@ public sealed class FrameworkRowTests : HostTest
         await slowClient.Client.ReceiveAsync(new byte[1], Token);
 
         // The response is sent before its handler is suspended.
-        await UntilAsync(() => LargeRows().Length == 3);
+        string[] rows = [];
+        await UntilAsync(() => (rows = LargeRows()).Length == 3);
 
-        Assert.Equal(["KestrelServerImpl", "Outbox._unsent", "await in FrameworkRowTests.DownloadAsync"], LargeRows());
+        Assert.Equal(["KestrelServerImpl", "Outbox._unsent", "await in FrameworkRowTests.DownloadAsync"], rows);
 
         string[] LargeRows() =>
             [
@@ -100,7 +101,7 @@ public sealed class FrameworkRowTests : HostTest
     {
         context.RequestServices.GetRequiredService<Outbox>().Add(3 * Size);
         byte[] file = new byte[6 * Size];
-        await context.Response.Body.WriteAsync(file, Token);
+        await context.Response.Body.WriteAsync(file, context.RequestAborted);
         GC.KeepAlive(file);
     }
 

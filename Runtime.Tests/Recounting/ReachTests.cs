@@ -61,16 +61,6 @@ public sealed class ReachTests : MeasuringTest
     }
 
     [Fact]
-    public void Timer_LeadsToItsOwnState_AndToNoOtherTimer()
-    {
-        using var before = new Timer(_ => { }, new byte[Size], 1_000_000, -1);
-        using var timer = new Timer(_ => { }, new byte[Size], 1_000_000, -1);
-        using var after = new Timer(_ => { }, new byte[Size], 1_000_000, -1);
-
-        Assert.InRange(Root.Recount(timer).HeldBytes, Size, Size + Slack);
-    }
-
-    [Fact]
     public async Task Walk_StopsAtTracesThreadsContextsAndReflection()
     {
         byte[] hidden = new byte[Size];

@@ -10,6 +10,8 @@ internal static class LibraryReferences
 {
     private const string KestrelConnection =
         "Microsoft.AspNetCore.Server.Kestrel.Core.Internal.Infrastructure.KestrelConnection";
+    private const string CallbackNode = "System.Threading.CancellationTokenSource+CallbackNode";
+    private const string CallbackLists = "System.Threading.CancellationTokenSource+Registrations";
 
     private static readonly (string Class, string Field)[] s_links =
     [
@@ -19,23 +21,35 @@ internal static class LibraryReferences
         ("System.Threading.TimerQueueTimer", "_prev"),
         // To the thread's values of all other ThreadLocals of the same type.
         ("System.Threading.ThreadLocal`1+LinkedSlot", "_slotArray"),
+        // To the other callbacks of a cancellation token. Only its source leads to them all.
+        (CallbackNode, "Registrations"),
+        (CallbackNode, "Prev"),
+        (CallbackNode, "Next"),
+        // To the other sockets of the process that have an event, outside of Windows.
+        ("System.Net.Sockets.SocketAsyncContext", "_asyncEngine"),
+        // Telemetry joins each source in the process with each listener, and so each host with the others.
+        ("System.Diagnostics.DiagnosticListener", "_next"),
+        ("System.Diagnostics.ActivitySource", "_listeners"),
+        ("System.Diagnostics.Metrics.Instrument", "_subscriptions"),
+        ("System.Diagnostics.Metrics.MeterListener", "_enabledMeasurementInstruments"),
     ];
 
     /// <summary>Whether the field only leads to the neighbors of its object, which others hold.</summary>
     public static bool IsLink(FieldInfo field) =>
-        field.DeclaringType!.Assembly == typeof(object).Assembly
-        && s_links.Contains((HeapLayout.DefinitionOf(field.DeclaringType).FullName!, field.Name));
+        s_links.Contains((HeapLayout.DefinitionOf(field.DeclaringType!).FullName!, field.Name));
 
-    /// <summary>The reader of what the type's objects hold through handles, or null. It uses only their public members.</summary>
+    /// <summary>The reader of what the type's objects hold through handles or through the links of their parts, or null.</summary>
     [RequiresDynamicCode("Instantiates a generic method.")]
     [UnconditionalSuppressMessage(
         "Trimming",
         "IL2060",
         Justification = "The methods create no objects of those types."
     )]
-    public static ReferenceReader? HandleReaderOf(Type type)
+    public static ReferenceReader? HiddenReaderOf(Type type)
     {
         Type definition = HeapLayout.DefinitionOf(type);
+        if (definition.FullName == CallbackLists)
+            return ListReaderOf(type);
 
         // Kestrel refers to its open connections weakly. Only their sockets keep them alive.
         ReferenceReader? example =
@@ -47,6 +61,22 @@ internal static class LibraryReferences
             ?.Method.GetGenericMethodDefinition()
             .MakeGenericMethod(type.GenericTypeArguments)
             .CreateDelegate<ReferenceReader>();
+    }
+
+    // The source has the first node of each list: that of its callbacks, and that of its free nodes.
+    private static ReferenceReader ListReaderOf(Type lists)
+    {
+        FieldInfo[] heads = [.. HeapLayout.FieldsOf(lists).Where(field => field.FieldType.FullName == CallbackNode)];
+        FieldInfo[] nodeFields = [.. heads.Take(1).SelectMany(head => HeapLayout.FieldsOf(head.FieldType))];
+        FieldInfo? next = Array.Find(nodeFields, field => field.Name == "Next");
+        return (source, _, visitor) =>
+        {
+            foreach (FieldInfo head in heads)
+            {
+                for (object? node = head.GetValue(source); node is not null; node = next?.GetValue(node))
+                    visitor.Visit(node, field: 0);
+            }
+        };
     }
 
     private static void ReadValues<

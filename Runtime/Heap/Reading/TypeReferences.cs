@@ -17,8 +17,8 @@ internal sealed record TypeReferences(FieldInfo[] Fields, ReferenceReader Reader
     {
         // A reader is a compiled method of about 2 KB, so types with the same references share one.
         TypeReferences? inFields = WithSameReferences(type) is { } same ? s_compiled.GetValue(same, Compile) : null;
-        return LibraryReferences.HandleReaderOf(type) is { } inHandles
-            ? new(inFields?.Fields ?? [], inHandles + inFields?.Reader)
+        return LibraryReferences.HiddenReaderOf(type) is { } hidden
+            ? new(inFields?.Fields ?? [], hidden + inFields?.Reader)
             : inFields;
     }
 

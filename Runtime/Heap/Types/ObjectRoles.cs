@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics.Tracing;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -23,6 +24,7 @@ internal static class ObjectRoles
         new(typeof(Thread), ObjectRole.Stop, EndsWatch: true),
         new(typeof(ExecutionContext), ObjectRole.Stop, EndsWatch: true),
         new(typeof(SynchronizationContext), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(EventSource), ObjectRole.Stop, EndsWatch: true),
         // A trace, and the ways from a cache, a reservation or a pool into the rest of it.
         new(typeof(MemoryTrace), ObjectRole.Stop, EndsWatch: true),
         new(typeof(TreeState), ObjectRole.Stop, EndsWatch: true),
