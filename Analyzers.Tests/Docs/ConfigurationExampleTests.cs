@@ -76,7 +76,11 @@ public sealed class ConfigurationExampleTests
                 }
             }
             """;
-        var file = new TextFile("MemTrace.Annotations.txt", Block("docs/guide.md", "Correct the annotation"));
+        var file = new TextFile(
+            "MemTrace.Annotations.txt",
+            Block("docs/guide.md", "Correct the annotation")
+                + Block("docs/reference/annotation-files.md", "Your own budget")
+        );
 
         ExpectedFindings.AssertMatch(
             Source,

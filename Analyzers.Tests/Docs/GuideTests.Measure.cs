@@ -7,6 +7,8 @@ public sealed partial class GuideTests
 {
     private const long TileBytes = 256 * 256 * 4;
 
+    private static readonly string[] s_measuredFiles = ["Server/Mirror.cs", "Server/History.cs", "Tiles/TileCache.cs"];
+
     [Fact]
     public async Task MeasuredFields_AreWatched_AndLeaveTheBaseline()
     {
@@ -18,14 +20,32 @@ public sealed partial class GuideTests
 
         await RunAsync(0, "memtrace fix --measured heap.json --no-restore");
 
+        Assert.Equal(
+            [
+                """MemoryTrace.Default.Child("Mirror._outbox").Watch(this, static self => self._outbox);""",
+                """MemoryTrace.Default.Child("History._seen").Watch(this, static self => self._seen);""",
+                """MemoryTrace.Default.Child("TileCache._tiles").Gauge(this, static self => Interlocked.Read(ref self._bytes));""",
+                """MemoryTrace.Default.Child("TileCache._tiles").Watch(this, static self => self._tiles, WatchKind.CountedCache);""",
+            ],
+            s_measuredFiles
+                .SelectMany(file => Read(file).Split('\n', StringSplitOptions.TrimEntries))
+                .Where(line => line.StartsWith("MemoryTrace.", StringComparison.Ordinal))
+        );
         Assert.Contains("0 added, 2 dropped.", await RunAsync(0, Block(Accepting).Trim() + " --no-restore"));
         await RunAsync(0, Gate);
         await ServeAsync(async client =>
         {
             Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
             Assert.InRange(await ReadShareOfHeapAsync(client), 0.85, 1.15);
+
+            Assert.InRange(await ReadHistoryAsync(client), 68 * TileBytes, 69 * TileBytes);
+            await client.DeleteAsync("/history/guest");
+            Assert.InRange(await ReadHistoryAsync(client), 0, 1000);
         });
     }
+
+    /// <summary>An empty dictionary still has its arrays.</summary>
+    private static Task<long> ReadHistoryAsync(TileClient client) => NumberAsync(client, "/trace/History._seen");
 
     private async Task MeasureAsync(TileClient client)
     {

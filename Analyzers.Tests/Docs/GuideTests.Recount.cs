@@ -8,20 +8,43 @@ public sealed partial class GuideTests
 {
     private const string Recounting = "3. Recount in a test";
 
+    private static string Test => Block(Recounting, 2);
+
     private async Task FailAndPassRecountAsync()
     {
         var setup = Block(Recounting).TrimEnd().Split('\n');
         await RunAsync(0, setup[0] + " --no-restore");
         await RunAsync(0, setup[1]);
+        await RunAsync(0, setup[2]);
         UseRestoredXunit("Server.Tests/Server.Tests.csproj");
-        Write("Server.Tests/MemoryTests.cs", Block(Recounting, 1));
-        var test = Block(Recounting, 2).Replace("test ", "test --project ");
+        await RunAsync(0, setup[3]);
+        Write("Server.Tests/TileTests.cs", Block(Recounting, 1));
 
-        var output = await RunAsync(2, test);
+        var output = await RunAsync(2, Test);
         Assert.All(Block(Recounting, 3).TrimEnd().Split('\n'), line => Assert.Contains(line, output));
 
         await RunAsync(0, Block(Recounting, 4).Trim() + " --no-restore");
-        await RunAsync(0, test);
+        Assert.Contains("succeeded: 2", await RunAsync(0, Test));
+    }
+
+    /// <summary>The guide's advice for it needs the options of the page.</summary>
+    private async Task RecountMemoryCacheAsync()
+    {
+        const string Build = "var app = builder.Build();";
+        Write("Server/Labels.cs", "public sealed record Labels(IMemoryCache Cache);");
+        var program = $"global using Microsoft.Extensions.Caching.Memory;{Read("Server/Program.cs")}".Replace(
+            Build,
+            $"""
+            builder.Services.AddSingleton<Labels>().AddMemoryCache();
+            {Build}
+            app.Services.GetRequiredService<Labels>().Cache.Set(1, new byte[1_000_000]);
+            """
+        );
+        Write("Server/Program.cs", program);
+        Assert.Contains("AddTracedMemoryCache()", await RunAsync(2, Test));
+
+        Write("Server/Program.cs", program.Replace("AddMemoryCache", "AddTracedMemoryCache"));
+        await RunAsync(0, Test);
     }
 
     /// <summary>The template's packages would need a registry. The build's xunit has another runner.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Tools;
 
 namespace MemTrace.Analyzers.Tests.Docs;
 
@@ -18,6 +19,17 @@ public sealed partial class GuideTests
         await RunAsync(0, "dotnet build");
 
         await ServeAsync(SeeTotalAsync);
+    }
+
+    [Fact]
+    public async Task ProgramWithoutAHost_PrintsWhatTheGuideShows()
+    {
+        const string Heading = "Without a web host";
+        Folder = "Console";
+        tool.WriteProject(Folder, "<OutputType>Exe</OutputType>", InstalledTool.Runtime);
+        Write("Program.cs", Block(Heading));
+
+        Assert.Equal(Block(Heading, 1).Trim(), (await RunAsync(0, "dotnet run")).Trim());
     }
 
     private async Task AddPageAsync()
@@ -48,6 +60,11 @@ public sealed partial class GuideTests
 
         // The first tile is served before any reading, and the others may be too.
         Assert.Contains(200, await client.CurlAsync(command));
-        await UntilAsync(async () => (await client.CurlAsync(command)).Contains(503));
+        await UntilAsync(async () =>
+            (await client.CurlAsync(command)).Contains(503) && await NumberAsync(client, "/trace") > 62_000_000
+        );
+
+        // About 3 MB are outside the services, whatever the load. So the share is highest in a full server.
+        Assert.InRange(await ReadShareOfHeapAsync(client), 0.95, 1);
     }
 }

@@ -30,6 +30,11 @@ public sealed partial class GuideTests(InstalledTool tool)
             MemTrace.MemoryTrace.Default.Measure();
             return MemTrace.MemoryTrace.Default.TotalBytes;
         });
+        app.MapGet("/trace/{node}", (string node) =>
+        {
+            MemTrace.MemoryTrace.Default.Measure();
+            return MemTrace.MemoryTrace.Default.Child(node).TotalBytes;
+        });
         app.Run();
         """;
 
@@ -37,19 +42,18 @@ public sealed partial class GuideTests(InstalledTool tool)
 
     private string Folder { get; set; } = "";
 
-    private static string Gate => Block("Run the gate").Trim();
+    private static string Gate => Block("Run the gate", 1).Trim();
 
     [Fact]
     public void ReadmeAndWorkflow_HaveTheGuidesCommands()
     {
-        var readme = CodeBlock.Under("README.md", "Check your solution");
-        string[] steps = ["Set up the solution", Accepting, "Run the gate"];
+        string[] steps = [Block("Set up the solution").Trim(), Block(Accepting).Trim(), Gate];
 
         // ReadmeInstall runs this block.
-        Assert.Equal(Block(Installing), readme[0]);
+        Assert.Equal(Block(Installing), Readme("Three answers"));
         Assert.Equal(
-            steps.Select(step => Block(step).Trim()),
-            readme[1].Trim().Split('\n').Select(line => line.Split('#')[0].Trim())
+            steps,
+            Readme("The gate fails the build").Trim().Split('\n').Select(line => line.Split('#')[0].Trim())
         );
         Assert.Contains($"- run: {Gate}\n", Block("Run the gate in CI"));
     }
@@ -57,10 +61,8 @@ public sealed partial class GuideTests(InstalledTool tool)
     [Fact]
     public void Readme_HasTheGuidesRecount()
     {
-        var readme = CodeBlock.Under("README.md", "What the trace lacks");
-
-        Assert.Contains(readme[0], Block(Recounting, 1));
-        Assert.Equal(Block(Recounting, 3), readme[1]);
+        Assert.Contains(Readme("A recount fails the test"), Block(Recounting, 1));
+        Assert.Equal(Block(Recounting, 3), Readme("A recount fails the test", 1));
     }
 
     [Fact]
@@ -78,6 +80,8 @@ public sealed partial class GuideTests(InstalledTool tool)
         Patch("Server/Program.cs", Block(Limiting));
         await RunAsync(0, Gate);
         await ServeAsync(ReachLimitAsync);
+
+        await RecountMemoryCacheAsync();
     }
 
     /// <summary>The copy has no baseline, so <c>History</c> has its warning.</summary>
@@ -118,7 +122,7 @@ public sealed partial class GuideTests(InstalledTool tool)
         await RunAndCompareAsync(Accepting);
 
         // The planted queue is the only error, so the baseline accepts the old holders.
-        Write("Server/Prefetcher.cs", Block("Run the gate", 1));
+        Write("Server/Prefetcher.cs", Block("Run the gate"));
         var errors = (await RunAsync(1, Gate))
             .Split('\n')
             .Where(line => line.Contains(": error ", StringComparison.Ordinal));
@@ -196,12 +200,14 @@ public sealed partial class GuideTests(InstalledTool tool)
                 .Trim()
                 .Split(' ')
                 .SkipWhile(word => word == "dotnet")
-                .Select(word => word == "\"$HOME/memtrace-feed\"" ? tool.Feed.Folder : word),
+                .Select(word => word == "\"$HOME/memtrace-feed\"" ? tool.Feed.Folder : word.Trim('"')),
         ];
 
     private void Patch(string path, string diff) => Write(path, Diff.Apply(diff, Read(path)));
 
     private static string Block(string heading, int index = 0) => CodeBlock.Under(Guide, heading)[index];
+
+    private static string Readme(string heading, int index = 0) => CodeBlock.Under("README.md", heading)[index];
 
     private string Read(string path) => File.ReadAllText(tool.PathOf($"{Folder}/{path}"));
 

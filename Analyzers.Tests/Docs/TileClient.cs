@@ -22,6 +22,12 @@ internal sealed class TileClient(Uri server) : IDisposable
 
     public Task<string> GetAsync(string path) => _http.GetStringAsync(path);
 
+    public async Task DeleteAsync(string path)
+    {
+        using var response = await _http.DeleteAsync(path);
+        response.EnsureSuccessStatusCode();
+    }
+
     public void Dispose() => _http.Dispose();
 
     /// <summary>A URL can end with a range, such as <c>[1-100]</c>.</summary>

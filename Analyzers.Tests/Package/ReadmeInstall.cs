@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Package;
 /// <summary>The commands of the README and of the installation page.</summary>
 internal static class ReadmeInstall
 {
-    private static readonly string s_install = CodeBlock.Under("README.md", "Check your solution")[0];
+    private static readonly string s_install = CodeBlock.Under("README.md", "Three answers")[0];
     private static readonly string s_add = CodeBlock.Under(
         "docs/reference/install.md",
         "Packages and minimum versions"

@@ -39,6 +39,17 @@ public sealed partial class ReadmeTests(Consumers consumers)
     }
 
     [Fact]
+    public void BranchWithoutACount_GetsTheMessageOfMT1002()
+    {
+        SarifResult finding = Assert.Single(consumers.Findings(Consumers.Readme), found => found.RuleId == "MT1002");
+
+        Assert.Equal(
+            "'committed' (from 'EntryCache.CopyRange') is not counted when 'trackApplies' is false. "
+                + "Count the copy with 'trace.Report(committed)' on every path, for example right after it is made.",
+            finding.Message);
+    }
+
+    [Fact]
     public void Finding_HasATextForEachStepInTheSarifLog()
     {
         using JsonDocument log = JsonDocument.Parse(File.ReadAllText(Path.Combine(consumers.Folder(Consumers.Readme), "findings.sarif")));

@@ -107,9 +107,8 @@ public sealed class RecountFixtureTests(InstalledTool tool)
     [Fact]
     public async Task CorrectCodePasses_AndAPlantedQueueFailsByItsName()
     {
-        const string Runtime = """<PackageReference Include="MemTrace" Version="*" />""";
         tool.Write("Fixture/global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
-        tool.WriteProject("Fixture/Library", items: Runtime);
+        tool.WriteProject("Fixture/Library", items: InstalledTool.Runtime);
         tool.Write("Fixture/Library/Album.cs", Library);
         tool.WriteProject("Fixture/Server", items: """<ProjectReference Include="../Library/Library.csproj" />""");
         string project = tool.PathOf("Fixture/Server/Server.csproj");

@@ -9,6 +9,7 @@ namespace MemTrace.Analyzers.Tests.Tools;
 public sealed class InstalledTool : IAsyncLifetime
 {
     public const string Analyzers = """<PackageReference Include="MemTrace.Analyzers" Version="*" />""";
+    public const string Runtime = """<PackageReference Include="MemTrace" Version="*" />""";
 
     private readonly UserFolder _user = new();
 
