@@ -66,6 +66,9 @@ internal static class FindingProperties
     /// <summary>Present if a watch of the holder would miss some of its bytes.</summary>
     public const string HiddenFromWatch = "hiddenFromWatch";
 
+    /// <summary>Present if another store into the holder is counted.</summary>
+    public const string HasCountedStore = "hasCountedStore";
+
     /// <summary><c>true</c> when the copy's type has a release half.</summary>
     public const string HasReleaseHalf = "releases";
 }

@@ -27,9 +27,9 @@ internal static class FieldFix
         var store = stored.Change.Store;
         var accounts = Accounts.For(fault, stored.Type, store);
         var isUncounted = !accounts.Exists(account => fields.Exists(new Pairing(fault, account).Follows));
-        if (isUncounted && UnannotatedCounter.Obstacle(fault, store) is { } number)
+        if (isUncounted && FieldObstacles.OfFirstCount(fault, store) is { } obstacle)
         {
-            fault.Refuse(number);
+            fault.Refuse(obstacle);
             return [];
         }
 

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -10,6 +11,9 @@ namespace MemTrace.CodeFixes.Counting;
 /// <summary>Finds what makes a count of some fields unsafe, however it is written.</summary>
 internal static class FieldObstacles
 {
+    private const string CountedTwice =
+        "some of its bytes are counted already, and would be counted twice. Correct that count by hand.";
+
     /// <summary>The cause for a refusal, or null.</summary>
     public static string? Find(
         Fault fault,
@@ -51,11 +55,22 @@ internal static class FieldObstacles
         return null;
     }
 
+    /// <summary>Why a field that no account in scope follows cannot get a count of all its elements, or null.</summary>
+    public static string? OfFirstCount(Fault fault, ISymbol field) =>
+        HasCountedStore(fault) ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
+
+    /// <summary>Why a watch of a field would count some bytes again, or null.</summary>
+    public static string? OfWatch(Fault fault, ISymbol field) =>
+        IsPartlyCounted(fault, field) ? CountedTwice : OfFirstCount(fault, field);
+
+    /// <summary>The holder analysis also sees a count that another class makes before it hands an element over.</summary>
+    private static bool HasCountedStore(Fault fault) => fault.Property(FindingProperties.HasCountedStore) is not null;
+
     /// <summary>
     /// Whether an account has some elements of a field already: they come with a count, or are subtracted here or in a later field.
     /// An addition alone does not show that, because it may be for another store of the same bytes.
     /// </summary>
-    public static bool IsPartlyCounted(Fault fault, ISymbol field)
+    private static bool IsPartlyCounted(Fault fault, ISymbol field)
     {
         var stagesBeforeSubtraction =
             from pairing in Pairing.AllIn(fault)

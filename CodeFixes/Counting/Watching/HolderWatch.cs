@@ -32,11 +32,9 @@ internal static class HolderWatch
             fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
                 ? AccessSlot.TypeOf(fault.Holder) is { } collection && WalkStops.MayHide(collection)
                 : fault.Property(FindingProperties.HiddenFromWatch) is not null;
-        var obstacle =
-            isHidden ? $"{WalkStops.Reason}. Count these bytes by hand."
-            : FieldObstacles.IsPartlyCounted(fault, fault.Holder!)
-                ? "some of its bytes are counted already, and would be counted twice. Correct that count by hand."
-            : UnannotatedCounter.Obstacle(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
+        var obstacle = isHidden
+            ? $"{WalkStops.Reason}. Count these bytes by hand."
+            : FieldObstacles.OfWatch(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
         return obstacle is null
             ? WatchEdit.Of(fault.Source, declaration, kind: null)
             : WatchEdit.Refuse(new(fault.Source), obstacle);
