@@ -7,6 +7,20 @@ public sealed class StoredAmountFixTests
 {
     private const string Report = "trace.Report(committed);";
     private const string WholeSize = "committed.TotalBytes";
+    private const string Readers = """
+        private static long Take(ref long bytes) { var taken = bytes; bytes = 0; return taken; }
+            private static long Peek(in long bytes) => bytes;
+        """;
+
+    private static readonly string[] s_readsByReference =
+    [
+        "Interlocked.Exchange(ref work.Bytes, 0)",
+        "Interlocked.CompareExchange(ref work.Bytes, 0, 0)",
+        "Interlocked.Read(ref work.Bytes)",
+        "Volatile.Read(ref work.Bytes)",
+        "Take(ref work.Bytes)",
+        "Peek(in work.Bytes)",
+    ];
 
     private static readonly string s_record = new ApplyQueueSource("local", "record", "inline").Text;
 
@@ -16,6 +30,9 @@ public sealed class StoredAmountFixTests
     public static TheoryData<FixCase> Programs => FixCases.Of("MT1003Runs");
 
     public static TheoryData<string> Carriers => [.. ApplyQueueSource.Carriers.Keys];
+
+    public static MatrixTheoryData<string, string> ReadsByReference =>
+        new(s_readsByReference, ["inline", "finally", "only finally", "helper"]);
 
     [Theory, MemberData(nameof(Shapes))]
     public async Task AmountInSight_BecomesAReportOfTheCopy(string origin, string carrier, string subtraction)
@@ -104,6 +121,21 @@ public sealed class StoredAmountFixTests
 
         Assert.Contains(Report, text);
         Assert.DoesNotContain(WholeSize, text);
+    }
+
+    [Theory, MemberData(nameof(ReadsByReference))]
+    public async Task AmountThatIsReadByReference_GetsTheWholeSize(string read, string subtraction)
+    {
+        var source = new ApplyQueueSource("local", "class", subtraction).Text;
+
+        var text = await RepairAsync(
+            source
+                .Replace("work.Bytes", read)
+                .Replace("public long Bytes { get; }", "public long Bytes;")
+                .Replace("    public int Applied", $"    {Readers}\n\n    public int Applied")
+        );
+
+        Assert.Contains(WholeSize, text);
     }
 
     [Theory]

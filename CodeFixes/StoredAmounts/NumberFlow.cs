@@ -56,6 +56,13 @@ internal sealed class NumberFlow
     /// <summary>The numbers, and all that they are computed from.</summary>
     public List<Number> To(IEnumerable<Number> last) => Graphs.Closure(last, Inputs);
 
+    /// <summary>Whether a method gets the slot itself, as <c>Interlocked.Exchange</c> does. What it returns of it is not followed.</summary>
+    public bool IsPassedByReference(ISymbol slot) =>
+        All.Any(number =>
+            number.Code.Parent is ArgumentSyntax { RefKindKeyword.Text: "ref" or "in" }
+            && SymbolFacts.Same(number.StoredIn, slot)
+        );
+
     /// <summary>Whether the number only passes on or adds up its operands.</summary>
     public static bool IsComposite(SyntaxNode code) =>
         code

@@ -52,7 +52,7 @@ internal sealed class StoredAmount
             )
             .Exists(number =>
                 number.Use == NumberUse.Unknown
-                || (number.StoredIn is { } slot && !EntersStatistic(number) && _slots.IsShared(slot))
+                || (number.StoredIn is { } slot && !EntersStatistic(number) && HasUnseenReads(slot))
             );
 
     /// <summary>Whether the updates that get the amount get no other number.</summary>
@@ -97,6 +97,8 @@ internal sealed class StoredAmount
             MayBeSubtractedElsewhere
             && (Subtractions is [] || _uses.Exists(number => number.StoredIn is IFieldSymbol or IPropertySymbol))
         );
+
+    private bool HasUnseenReads(ISymbol slot) => _slots.IsShared(slot) || _flow.IsPassedByReference(slot);
 
     private bool IsOrigin(Number number) => Origins.Exists(origin => origin.Number == number);
 
