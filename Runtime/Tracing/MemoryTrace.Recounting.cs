@@ -20,7 +20,8 @@ public sealed partial class MemoryTrace
     public MemoryRecount Recount(params object[] roots)
     {
         ThrowIfInvalid(roots);
-        return ExactRecount.Take(this, roots);
+        var recount = ExactRecount.Take(this, roots);
+        return new MemoryRecount(recount.Held, recount.Counted, recount.Gauges);
     }
 
     /// <summary>Walks the roots at each reading, and raises the total to what they hold. Several calls share one walk.</summary>

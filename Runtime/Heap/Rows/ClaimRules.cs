@@ -9,9 +9,12 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
     /// <summary>The copies that the entry caches of this pass have, and that are not reported.</summary>
     public long UnreportedCopies { get; private set; }
 
+    public MemoryCacheSites MemoryCaches { get; } = new();
+
     /// <summary>Whether the object stays unmarked, because this reference is not the best one to it. It may then wait for a late turn.</summary>
     public bool TryDecline(object value, TypeFacts type, Site site)
     {
+        MemoryCaches.NoteReference(value, type, site);
         if (Postpone(type, site) is { } later)
         {
             turns.Add(value, later, isMarked: false);
@@ -25,6 +28,7 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
     /// <summary>Whether an object that has just been marked has left the region, to wait for its own turn.</summary>
     public bool TryMove(object value, RowType type, Site site)
     {
+        MemoryCaches.NoteClaim(value, type.Facts, site.Region);
         bool isEntryCachePart = type.Facts.Role is ObjectRole.EntryCache or ObjectRole.PayloadTable or ObjectRole.Copy;
         if (isEntryCachePart && !survey.EntersEntryCaches)
         {

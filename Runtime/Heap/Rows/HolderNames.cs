@@ -39,6 +39,9 @@ internal static class HolderNames
         return IsGenerated(type) ? $"closure in {OfClass(type)}" : WithArguments(type, type.GenericTypeArguments);
     }
 
+    /// <summary>Whether the trace has exactly the bytes of this row, without any count by the user.</summary>
+    public static bool IsExact(string row) => row is EntryCaches or Copies;
+
     /// <summary>Whether a row is a field or a suspended method of the class with this name.</summary>
     public static bool IsOfClass(string row, string name) =>
         row.StartsWith($"{name}.", StringComparison.Ordinal)

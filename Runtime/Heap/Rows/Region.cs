@@ -27,20 +27,21 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     public BufferSums Buffers { get; set; }
 
     /// <summary>Charges an object's own bytes.</summary>
-    public void Charge(RowType type, long bytes)
+    public TypeTally Charge(RowType type, long bytes)
     {
         // A region is walked in long runs, so a type rarely needs a lookup.
         if (type.LastTally is not { } tally || tally.Region != this)
             type.LastTally = tally = TallyOf(type);
         tally.Count++;
         tally.Bytes += bytes;
+        return tally;
     }
 
     public void Clear()
     {
         Buffers = default;
         foreach (TypeTally tally in Tallies)
-            (tally.Count, tally.Bytes) = (0, 0);
+            (tally.Count, tally.Bytes, tally.SpareBytes) = (0, 0, 0);
     }
 
     private TypeTally TallyOf(RowType type)
@@ -61,4 +62,7 @@ internal sealed class TypeTally(Region region, TypeFacts type)
     public long Count { get; set; }
 
     public long Bytes { get; set; }
+
+    /// <summary>The <see cref="SpareCapacity"/> of these objects. Only a census reads it.</summary>
+    public long SpareBytes { get; set; }
 }

@@ -17,17 +17,12 @@ internal static class RowBuilder
         Program,
     }
 
+    /// <param name="regions">Each comes after its parent.</param>
+    /// <param name="withContainerCache">The result of <see cref="MemoryCacheSites"/>.</param>
     /// <returns>The rows, largest first.</returns>
-    public static RecountedHolder[] Build(IReadOnlyList<Region> regions)
+    public static RecountedHolder[] Build(IReadOnlyList<Region> regions, HashSet<Region> withContainerCache)
     {
-        Dictionary<Region, Label> labels = [];
-        foreach (Region region in regions)
-            labels.Add(region, LabelOf(region, region.Parent is null ? s_unnamed : labels[region.Parent]));
-
-        Part[] parts =
-        [
-            .. regions.Select(region => new Part(region, labels[region], region.Tallies.Sum(one => one.Bytes))),
-        ];
+        Part[] parts = NameParts(regions);
         HashSet<string> smallServices =
         [
             .. parts
@@ -41,10 +36,39 @@ internal static class RowBuilder
             .. parts
                 .Where(part => part.Bytes > 0)
                 .GroupBy(part => smallServices.Contains(part.Label.Name) ? HolderNames.Libraries : part.Label.Name)
-                .Select(row => BuildRow(row.Key, [.. row]))
+                .Select(row => BuildRow(row.Key, [.. row], withContainerCache))
                 .OrderByDescending(holder => holder.Bytes)
                 .ThenBy(holder => holder.Name, StringComparer.Ordinal),
         ];
+    }
+
+    /// <summary>All objects by row and type, apart from those that only test doubles keep.</summary>
+    public static List<CensusEntry> TakeCensus(IReadOnlyList<Region> regions)
+    {
+        List<CensusEntry> census = [];
+        foreach ((Region region, Label label, _) in NameParts(regions).Where(part => !part.Label.IsOfDouble))
+        {
+            bool isService = label.NamedBy == NamedBy.Service;
+            foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
+            {
+                Type type = tally.Type.Type;
+                census.Add(new(label.Name, isService, type, tally.Count, tally.Bytes));
+                if (tally.SpareBytes > 0)
+                    census.Add(
+                        new(label.Name, isService, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes)
+                    );
+            }
+        }
+
+        return census;
+    }
+
+    private static Part[] NameParts(IReadOnlyList<Region> regions)
+    {
+        Dictionary<Region, Label> labels = [];
+        foreach (Region region in regions)
+            labels.Add(region, LabelOf(region, region.Parent is null ? s_unnamed : labels[region.Parent]));
+        return [.. regions.Select(region => new Part(region, labels[region], region.Tallies.Sum(one => one.Bytes)))];
     }
 
     private static Label LabelOf(Region region, Label above)
@@ -61,15 +85,16 @@ internal static class RowBuilder
         };
         bool isBelowAName = source == NamedBy.Service && above.NamedBy is NamedBy.Service or NamedBy.Program;
         bool isPartOfAField = region.Owner is { Facts.Holder.IsInner: true } && above.NamedBy == NamedBy.Program;
+        bool isOfDouble = source == NamedBy.Double || (source == NamedBy.Service && above.IsOfDouble);
         return region.Name is null || isBelowAName || isPartOfAField
             ? above with
             {
                 HasBuffers = hasBuffers,
             }
-            : new Label(region.Name, source, hasBuffers);
+            : new Label(region.Name, source, hasBuffers, isOfDouble);
     }
 
-    private static RecountedHolder BuildRow(string name, Part[] parts)
+    private static RecountedHolder BuildRow(string name, Part[] parts, HashSet<Region> withContainerCache)
     {
         RecountedType[] types =
         [
@@ -88,7 +113,7 @@ internal static class RowBuilder
         return new RecountedHolder(name, parts.Sum(part => part.Bytes), buffers, types)
         {
             IsLeftOutDouble = Array.Exists(parts, IsLeftOutDouble),
-            HasPlainMemoryCache = HasType(parts, "MemoryCache") && !HasType(parts, "TracedMemoryCache"),
+            HasContainerCache = Array.Exists(parts, part => withContainerCache.Contains(part.Region)),
         };
     }
 
@@ -99,12 +124,8 @@ internal static class RowBuilder
                 Region: { Kind: RegionKind.Double or RegionKind.Program, Buffers.Unwatched: > 0 }
             };
 
-    private static bool HasType(Part[] parts, string name) =>
-        parts
-            .SelectMany(part => part.Region.Tallies)
-            .Any(tally => tally is { Count: > 0, Type.IsOfProgram: false } && tally.Type.Type.Name == name);
-
-    private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers);
+    // A service behind a double has its own name, and is the double's all the same.
+    private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers, bool IsOfDouble = false);
 
     private readonly record struct Part(Region Region, Label Label, long Bytes);
 }

@@ -14,7 +14,7 @@ internal sealed class RowPass : IReferenceVisitor
     private readonly HeapWalker _walk;
     private readonly Survey _survey;
     private readonly MetTypes<RowType> _types;
-    private readonly WatchedBuffers? _watched;
+    private readonly CoveredBuffers? _covered;
     private readonly TurnQueue _turns = new();
     private readonly ClaimRules _rules;
     private readonly FieldValues _fieldValues = [];
@@ -26,11 +26,11 @@ internal sealed class RowPass : IReferenceVisitor
 
     /// <param name="walk">It has no marks.</param>
     /// <param name="survey">What earlier passes have found.</param>
-    /// <param name="watched">The buffers that need no count, if they are known.</param>
+    /// <param name="covered">The buffers that belong to a certain count, if they are known.</param>
     /// <param name="mayEndEarly">Whether to end once the pass is outdated, so that a large heap is not walked twice.</param>
-    public RowPass(HeapWalker walk, Survey survey, WatchedBuffers? watched, bool mayEndEarly)
+    public RowPass(HeapWalker walk, Survey survey, CoveredBuffers? covered, bool mayEndEarly)
     {
-        (_walk, _survey, _types, _watched) = (walk, survey, survey.Types, watched);
+        (_walk, _survey, _types, _covered) = (walk, survey, survey.Types, covered);
         _rules = new ClaimRules(survey, _turns);
         _region = survey.Regions.Libraries;
         _nextSurveyAt = mayEndEarly ? ObjectsBetweenSurveys : int.MaxValue;
@@ -40,6 +40,9 @@ internal sealed class RowPass : IReferenceVisitor
 
     /// <inheritdoc cref="ClaimRules.UnreportedCopies"/>
     public long UnreportedCopies => _rules.UnreportedCopies;
+
+    /// <inheritdoc cref="MemoryCacheSites"/>
+    public MemoryCacheSites MemoryCaches => _rules.MemoryCaches;
 
     /// <param name="roots">The results of <see cref="StaticRoot.Resolve"/>.</param>
     public void Run(IReadOnlyList<object> roots)
@@ -208,9 +211,11 @@ internal sealed class RowPass : IReferenceVisitor
     private void Enter(object value, RowType type)
     {
         TypeFacts facts = type.Facts;
-        _region.Charge(type, _walk.Enter(value, facts));
-        if (facts.BufferBytesOf(value) is > 0 and long bytes && !ReferenceEquals(facts.Type, _parent?.IndexArray))
-            _region.Buffers += _watched?.Classify(value, bytes) ?? new BufferSums(bytes);
+        TypeTally tally = _region.Charge(type, _walk.Enter(value, facts));
+        if (type.Spare is { } spare)
+            tally.SpareBytes += spare.BytesOf(value);
+        if (facts.BufferBytesOf(value, _parent) is > 0 and long bytes)
+            _region.Buffers += _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
     }
 
     // Marks a new object. Returns its type if it belongs to the present region.

@@ -5,6 +5,9 @@ internal sealed class RowType(TypeFacts facts)
 {
     public TypeFacts Facts { get; } = facts;
 
+    /// <summary>Null unless it is a collection, and the recount takes a census.</summary>
+    public SpareCapacity? Spare { get; init; }
+
     /// <summary>Whether its objects always belong to the region that reaches them first, as most do.</summary>
     public bool IsPlain { get; } = facts is { Role: ObjectRole.Plain, Holder: null, DoubleName: null };
 

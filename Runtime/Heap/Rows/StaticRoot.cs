@@ -20,14 +20,16 @@ internal sealed record StaticRoot(
     /// <summary>Replaces a type with its fields, which may run its static constructor. Any other root stays.</summary>
     public static object Resolve(object root) => root is Type type ? Read(type) : root;
 
+    /// <summary>The static fields that can hold objects.</summary>
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "A field that is trimmed holds nothing.")]
+    public static IEnumerable<FieldInfo> FieldsOf(Type type) => type.GetFields(Statics).Where(HoldsSharedObjects);
+
     private static StaticRoot Read(Type type)
     {
         try
         {
-            IEnumerable<FieldInfo> fields = type.GetFields(Statics).Where(HoldsSharedObjects);
             return new(
-                [.. fields.Select(field => (HolderNames.OfField(field, type), field.GetValue(null)))],
+                [.. FieldsOf(type).Select(field => (HolderNames.OfField(field, type), field.GetValue(null)))],
                 CacheClasses.Includes(type),
                 TestDoubles.IsOfProgram(type)
             );

@@ -7,11 +7,13 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class Survey
 {
+    private readonly bool _takesCensus;
     private bool _hasMetDouble;
     private bool _hasMetProgram;
     private bool _hasLateHolder;
 
-    public Survey(HeapWalker walk) => Types = new MetTypes<RowType>(walk, Meet);
+    public Survey(HeapWalker walk, bool takesCensus) =>
+        (Types, _takesCensus) = (new MetTypes<RowType>(walk, Meet), takesCensus);
 
     public MetTypes<RowType> Types { get; }
 
@@ -71,6 +73,6 @@ internal sealed class Survey
     {
         _hasMetDouble |= facts.DoubleName is not null;
         _hasMetProgram |= facts.IsOfProgram;
-        return new RowType(facts);
+        return new RowType(facts) { Spare = _takesCensus ? SpareCapacity.Of(facts.Type) : null };
     }
 }

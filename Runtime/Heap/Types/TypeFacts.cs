@@ -35,6 +35,7 @@ internal sealed class TypeFacts : TypeLayout
         Type written = ObjectRoles.StateMachineOf(type) ?? type;
         Origin = Assemblies.OriginOf(written);
         IsOfProgram = TestDoubles.IsOfProgram(written);
+        IsPlainMemoryCache = Origin == Origin.MemoryCache && type.Name == "MemoryCache";
         AwaitName = role == ObjectRole.Await ? HolderNames.OfAwait(written) : null;
         ServiceName = role is ObjectRole.Service or ObjectRole.Storage ? HolderNames.OfService(type) : null;
         DoubleName = role == ObjectRole.Delegate ? null : TestDoubles.NameOf(written);
@@ -55,6 +56,9 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <summary>The type of those of its arrays that are no buffers: the buckets of a hash table, or a queue of keys.</summary>
     public Type? IndexArray { get; }
+
+    /// <summary>Whether it is the <c>MemoryCache</c> of the .NET libraries itself, which does not count its entries.</summary>
+    public bool IsPlainMemoryCache { get; }
 
     public string? AwaitName { get; }
 
@@ -88,9 +92,11 @@ internal sealed class TypeFacts : TypeLayout
     }
 
     /// <summary>The bytes of its content if the object is a buffer, and otherwise zero.</summary>
-    public long BufferBytesOf(object value)
+    /// <param name="value">An object of this type.</param>
+    /// <param name="parent">The type of the object that has it, if that is known.</param>
+    public long BufferBytesOf(object value, TypeFacts? parent = null)
     {
-        if (_numberBytes == 0)
+        if (_numberBytes == 0 || ReferenceEquals(Type, parent?.IndexArray))
             return 0;
 
         long bytes = _numberBytes * (value is string text ? text.Length : ((Array)value).LongLength);

@@ -1,25 +1,46 @@
 namespace MemTrace;
 
-/// <summary>Runs <see cref="MemoryTrace.Recount"/>. Unlike a reading, it never gives up, and it finds out which count covers which bytes.</summary>
-internal static class ExactRecount
+/// <summary>A recount in a test. Unlike a reading, it never gives up, and it finds out which count covers which bytes.</summary>
+/// <param name="Held">What the roots hold.</param>
+/// <param name="Counted">What the node counts. Its gauges are not among the covering bytes.</param>
+/// <param name="Gauges">What those cover.</param>
+/// <param name="OwnGauges">The gauges that belong to no other test.</param>
+/// <param name="Census">The objects by row and type, if that was asked for.</param>
+internal sealed record ExactRecount(
+    HeldMemory Held,
+    TraceCount Counted,
+    GaugeFindings Gauges,
+    Registration<long>[] OwnGauges,
+    IReadOnlyList<CensusEntry> Census
+)
 {
-    public static MemoryRecount Take(MemoryTrace node, object[] roots)
+    public static ExactRecount Take(MemoryTrace node, object[] roots, bool takesCensus = false)
     {
         TreeSamplers? samplers = node.EnsureTree().Samplers;
         samplers?.Measure(isExact: true);
-        var gauges = new RecountedGauges(node);
         var walker = new HeapWalker(node.EnsureTree().WalkOptions);
+        var gauges = new RecountedGauges(node, walker);
         var walk = new RootWalk(walker, Array.ConvertAll(roots, StaticRoot.Resolve))
         {
-            Watched = new WatchedBuffers(FindWatchedBuffers(node), FindBuffersOfDefault(node)),
+            Covered = new(FindWatchedBuffers(node), FindBuffersOfDefault(node), gauges.CollectFieldBuffers()),
             Sought = gauges.Owners,
+            TakesCensus = takesCensus,
         };
         HeldMemory held = walk.Run()!;
+        HashSet<object> reached = new(walk.Reached.Concat(roots), ReferenceEqualityComparer.Instance);
 
         // The watches have left the other side of the comparison with their buffers.
         var counted = TraceCount.Read(node, samplers?.Watches.SumBytes(node) ?? 0, gauges.Bytes);
-        long covering = Saturating.Add(counted.UnmeasuredBytes, gauges.Bytes - gauges.ForeignBytes(walk.Reached));
-        return new MemoryRecount(held, counted with { CoveringBytes = covering });
+        return new(
+            held,
+            counted with
+            {
+                CoveringBytes = counted.UnmeasuredBytes,
+            },
+            gauges.Judge(reached),
+            gauges.FindOwn(reached),
+            walk.Census
+        );
     }
 
     private static HashSet<object> FindWatchedBuffers(MemoryTrace node) =>

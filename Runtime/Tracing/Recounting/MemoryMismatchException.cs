@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>Thrown by the assertions of a <see cref="MemoryRecount"/>. The message has both sums and the largest holders.</summary>
+/// <summary>Thrown by the assertions of a <see cref="MemoryRecount"/> or a <see cref="MemoryGrowth"/>. The message begins with the fault.</summary>
 public sealed class MemoryMismatchException : Exception
 {
     internal MemoryMismatchException(string message)

@@ -7,11 +7,18 @@ public sealed class MemoryRecount
 {
     private readonly HeldMemory _held;
     private readonly TraceCount _counted;
-    private readonly string[] _accepted;
+    private readonly GaugeFindings _gauges;
+    private readonly AcceptedHolders _accepted;
 
-    internal MemoryRecount(HeldMemory held, TraceCount counted, string[]? accepted = null)
+    internal MemoryRecount(
+        HeldMemory held,
+        TraceCount counted,
+        GaugeFindings? gauges = null,
+        AcceptedHolders? accepted = null
+    )
     {
-        (_held, _counted, _accepted) = (held, counted, accepted ?? []);
+        (_held, _counted) = (held, counted);
+        (_gauges, _accepted) = (gauges ?? GaugeFindings.None, accepted ?? AcceptedHolders.None);
         Holders = Array.AsReadOnly(held.Holders);
         HeldBytes = held.Bytes;
     }
@@ -50,39 +57,40 @@ public sealed class MemoryRecount
     /// <returns>A result with the same figures, which also accepts what this one does.</returns>
     /// <exception cref="ArgumentNullException">The array or a name is null.</exception>
     /// <exception cref="ArgumentException">A name is empty.</exception>
-    public MemoryRecount Without(params string[] holders)
-    {
-        ArgumentNullException.ThrowIfNull(holders);
-        foreach (string name in holders)
-            ArgumentException.ThrowIfNullOrWhiteSpace(name, nameof(holders));
-        return new MemoryRecount(_held, _counted, [.. _accepted, .. holders]);
-    }
+    public MemoryRecount Without(params string[] holders) => new(_held, _counted, _gauges, _accepted.With(holders));
 
     /// <summary>Asserts that the trace counts at least the roots' buffers.</summary>
     /// <remarks>Both sums leave out entry caches, their copies, and what the node's watches read. Test doubles have no buffers.</remarks>
     /// <param name="toleranceBytes">By how many bytes the buffers may exceed the count.</param>
     /// <exception cref="MemoryMismatchException">
-    /// The buffers exceed the count, an <see cref="EntryCache"/> behind the roots has an unreported copy, or the walk is incomplete.
+    /// The buffers exceed the count, an <see cref="EntryCache"/> behind the roots has an unreported copy, one of their gauges is
+    /// negative or cannot be read, or the walk is incomplete.
     /// </exception>
     /// <exception cref="ArgumentOutOfRangeException">The tolerance is negative.</exception>
     public void ThrowIfUncounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !IsAccepted(row.Name));
-        bool isUncounted = rows.Sum(row => row.Buffers.Unwatched) - _counted.CoveringBytes > toleranceBytes;
-        if (isUncounted || _held.UnreportedCopies > 0 || IsIncomplete)
-            throw new MemoryMismatchException(ForUncounted(_held, rows, _counted.CoveringBytes, isUncounted));
+        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !_accepted.Includes(row.Name));
+        long covering = Saturating.Add(_counted.CoveringBytes, _gauges.Cover(rows));
+        bool isUncounted = rows.Sum(row => row.Buffers.Unwatched) - covering > toleranceBytes;
+        ThrowIf(isUncounted || _held.UnreportedCopies > 0, () => ForUncounted(_held, rows, covering, isUncounted));
     }
 
-    /// <summary>Asserts that the roots hold at least the bytes from <see cref="MemoryTrace.Add"/>. Reservations and gauges are left out.</summary>
+    /// <summary>Asserts that the roots hold at least the bytes from <see cref="MemoryTrace.Add"/>, and those of each gauge of a field.</summary>
+    /// <remarks>Such a gauge is on a node that is named for its owner's field, as in <c>Server._tiles</c>. Reservations and other gauges are left out.</remarks>
     /// <param name="toleranceBytes">By how many bytes the count may exceed what the roots hold.</param>
-    /// <exception cref="MemoryMismatchException">The count exceeds what the roots hold, or the walk is incomplete.</exception>
+    /// <exception cref="MemoryMismatchException">
+    /// A count exceeds what the roots hold, one of their gauges is negative or cannot be read, or the walk is incomplete.
+    /// </exception>
     /// <exception cref="ArgumentOutOfRangeException">The tolerance is negative.</exception>
     public void ThrowIfOvercounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        if (_counted.AddedBytes - _held.BytesBesideEntryCaches > toleranceBytes || IsIncomplete)
-            throw new MemoryMismatchException(ForOvercounted(_held, _counted.AddedBytes));
+        if (_gauges.Largest is var (path, bytes) && bytes - HeldBytes > toleranceBytes)
+            ThrowIf(isMismatch: true, () => ForOvercountedGauge(_held, path, bytes));
+
+        bool isOvercounted = _counted.AddedBytes - _held.BytesBesideEntryCaches > toleranceBytes;
+        ThrowIf(isOvercounted, () => ForOvercounted(_held, _counted.AddedBytes));
     }
 
     /// <summary>A table of all holders.</summary>
@@ -102,6 +110,10 @@ public sealed class MemoryRecount
             $"  {bytes.PadLeft(width)}  {buffers.PadLeft(width)}  {name}";
     }
 
-    private bool IsAccepted(string row) =>
-        Array.Exists(_accepted, name => row == name || HolderNames.IsOfClass(row, name));
+    private void ThrowIf(bool isMismatch, Func<string> describe)
+    {
+        string[] lines = isMismatch || IsIncomplete ? [.. _gauges.Faults, describe()] : _gauges.Faults;
+        if (lines.Length > 0)
+            throw new MemoryMismatchException(string.Join('\n', lines));
+    }
 }

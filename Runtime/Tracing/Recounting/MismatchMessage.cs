@@ -16,6 +16,7 @@ internal static class MismatchMessage
         "Report or dispose each copy. MemoryTrace.FindLeaks() tells where it was taken.";
     private const string OvercountedAdvice =
         "Look for a missing Subtract, or for a holder that no root reaches. Sharing is a possible cause: a buffer that two holders add is held only once.";
+    private const string GaugeAdvice = "Look for a removal from that field which does not lower its counter.";
 
     /// <param name="held">The walk.</param>
     /// <param name="rows">Those whose buffers need a count.</param>
@@ -54,6 +55,17 @@ internal static class MismatchMessage
                 .. ListRows(held.Holders.Where(row => !row.IsExact), static row => row.Bytes),
                 .. DescribeEntryCaches(held),
                 .. held.Failure is null ? [OvercountedAdvice] : Array.Empty<string>(),
+                .. ListGaps(held),
+            ]
+        );
+
+    public static string ForOvercountedGauge(HeldMemory held, string path, long gaugeBytes) =>
+        string.Join(
+            '\n',
+            [
+                $"A gauge of '{path}' counts {Format(gaugeBytes)} bytes, and the roots hold {Format(held.Bytes)}.",
+                .. ListRows(held.Holders, static row => row.Bytes),
+                .. held.Failure is null ? [GaugeAdvice] : Array.Empty<string>(),
                 .. ListGaps(held),
             ]
         );
@@ -110,7 +122,7 @@ internal static class MismatchMessage
             ),
             .. Name(
                 "Call AddTracedMemoryCache() to count the IMemoryCache in",
-                suspects.Where(row => row.HasPlainMemoryCache && BuffersOf(row) > 0)
+                suspects.Where(row => row.HasContainerCache && BuffersOf(row) > 0)
             ),
             UncountedAdvice,
         ];

@@ -1,33 +1,113 @@
+using System.Runtime.CompilerServices;
+
 namespace MemTrace;
 
-/// <summary>The gauges at a node and below, with their owners and last figures. It keeps those owners alive. Immutable.</summary>
-internal sealed class RecountedGauges(MemoryTrace node)
+/// <summary>The gauges at a node and below, with their owners, fields and last figures. It keeps those owners alive. Immutable.</summary>
+internal sealed class RecountedGauges
 {
-    private readonly Gauge[] _all =
-    [
-        .. node.EnsureTree().Samplers?.Gauges.Below(node).Select(one => new Gauge(one.Node, one.ReadOwner(), one.Bytes))
-            ?? [],
-    ];
+    private readonly Gauge[] _all;
 
-    public long Bytes => Sum(_all);
+    public RecountedGauges(MemoryTrace node, HeapWalker walker)
+    {
+        _all = [.. node.EnsureTree().Samplers?.Gauges.Below(node).Select(one => new Gauge(one)) ?? []];
+        Owners = new(OfObjects.Select(gauge => gauge.Owner!), ReferenceEqualityComparer.Instance);
+        var walk = new FieldBufferWalk(walker, Owners);
+        foreach (Gauge gauge in _all)
+            gauge.Buffers = gauge.Field is null ? [] : walk.Run(gauge.Field);
+    }
 
-    /// <summary>Each owner once. No walk reaches a <see cref="Type"/>, so its gauge always counts.</summary>
-    public object[] Owners => [.. OfObjects.Select(gauge => gauge.Owner!).Distinct(ReferenceEqualityComparer.Instance)];
+    public long Bytes => Sum(_all, gauge => gauge.Bytes);
+
+    /// <summary>No walk reaches a <see cref="Type"/>, so those are not among them.</summary>
+    public HashSet<object> Owners { get; }
 
     private IEnumerable<Gauge> OfObjects => _all.Where(gauge => gauge.Owner is not (null or Type));
 
-    /// <summary>The bytes of other tests. Tests that share a trace register the same gauge for different objects of one class.</summary>
-    /// <param name="reached">The owners that the roots hold.</param>
-    public long ForeignBytes(HashSet<object> reached) =>
-        Sum(
-            OfObjects
-                .GroupBy(gauge => (gauge.Node, gauge.Owner!.GetType()))
-                .Where(rivals => rivals.Any(gauge => reached.Contains(gauge.Owner!)))
-                .SelectMany(rivals => rivals.Where(gauge => !reached.Contains(gauge.Owner!)))
+    /// <summary>The buffers of the fields that the nodes are named for.</summary>
+    public HashSet<object> CollectFieldBuffers() =>
+        new(_all.SelectMany(gauge => gauge.Buffers, (_, buffer) => buffer.Value), ReferenceEqualityComparer.Instance);
+
+    /// <summary>The gauges that belong to no other test.</summary>
+    /// <param name="reached">The owners that are roots, or that the roots hold.</param>
+    public Registration<long>[] FindOwn(HashSet<object> reached) =>
+        Array.ConvertAll(WithoutForeign(reached), gauge => gauge.Registration);
+
+    /// <inheritdoc cref="FindOwn" path="/param"/>
+    public GaugeFindings Judge(HashSet<object> reached)
+    {
+        Gauge[] own = WithoutForeign(reached);
+        Gauge[] ofRoots = Array.FindAll(own, gauge => gauge.Owner is not null && reached.Contains(gauge.Owner));
+        Gauge? largest = ofRoots.Where(gauge => gauge.Field is not null).MaxBy(gauge => gauge.Bytes);
+        return new(
+            Sum(own, gauge => gauge.Bytes - gauge.BytesForField),
+            SumFieldCover(own),
+            largest is null ? null : (largest.Node.Path, largest.Bytes),
+            [
+                .. ofRoots
+                    .Where(gauge => gauge.Failure is not null)
+                    .Select(gauge => $"A gauge of '{gauge.Node.Path}' has no valid figure. {gauge.Failure}")
+                    .Distinct(),
+            ]
         );
+    }
 
-    private static long Sum(IEnumerable<Gauge> gauges) =>
-        gauges.Aggregate(0L, static (sum, gauge) => Saturating.Add(sum, gauge.Bytes));
+    // A buffer that one field has needs that field's gauge. One that several have is covered once, by what their gauges have left.
+    private static long SumFieldCover(Gauge[] gauges)
+    {
+        Dictionary<object, int> fieldsOfBuffer = new(ReferenceEqualityComparer.Instance);
+        long sharedBytes = 0;
+        foreach (FieldBuffer buffer in gauges.SelectMany(gauge => gauge.Buffers))
+        {
+            int fields = fieldsOfBuffer[buffer.Value] = fieldsOfBuffer.GetValueOrDefault(buffer.Value) + 1;
+            sharedBytes += fields == 2 ? buffer.Bytes : 0;
+        }
 
-    private sealed record Gauge(MemoryTrace Node, object? Owner, long Bytes);
+        long forUnshared = Sum(gauges, gauge =>
+            Math.Min(gauge.Bytes, gauge.Buffers.Where(one => fieldsOfBuffer[one.Value] == 1).Sum(one => one.Bytes))
+        );
+        return forUnshared + Math.Min(sharedBytes, Sum(gauges, gauge => gauge.BytesForField) - forUnshared);
+    }
+
+    private static long Sum(Gauge[] gauges, Func<Gauge, long> bytesOf) =>
+        gauges.Aggregate(0L, (sum, gauge) => Saturating.Add(sum, bytesOf(gauge)));
+
+    // Tests that share a trace register the same gauge for different objects of one class.
+    private Gauge[] WithoutForeign(HashSet<object> reached) =>
+        [
+            .. _all.Except(
+                OfObjects
+                    .GroupBy(gauge => (gauge.Node, gauge.Owner!.GetType()))
+                    .Where(rivals => rivals.Any(gauge => reached.Contains(gauge.Owner!)))
+                    .SelectMany(rivals => rivals.Where(gauge => !reached.Contains(gauge.Owner!)))
+            ),
+        ];
+
+    private sealed class Gauge
+    {
+        public Gauge(Registration<long> registration)
+        {
+            Registration = registration;
+            (Owner, Bytes, Failure) = (registration.ReadOwner(), registration.Bytes, registration.Failure);
+            if (Owner is not null && RuntimeFeature.IsDynamicCodeSupported)
+                Field = GaugedField.Find(Owner, Node.Name);
+        }
+
+        public Registration<long> Registration { get; }
+
+        public MemoryTrace Node => Registration.Node;
+
+        public object? Owner { get; }
+
+        public long Bytes { get; }
+
+        public string? Failure { get; }
+
+        public GaugedField? Field { get; }
+
+        /// <summary>Those of its field.</summary>
+        public FieldBuffer[] Buffers { get; set; } = [];
+
+        /// <summary>The part of <see cref="Bytes"/> that covers only those.</summary>
+        public long BytesForField => Math.Min(Bytes, Buffers.Sum(buffer => buffer.Bytes));
+    }
 }

@@ -25,14 +25,14 @@ public sealed class RecountedHolder
 
     internal BufferSums Buffers { get; }
 
-    /// <summary>Whether the trace has exactly its bytes, without any count by the user.</summary>
-    internal bool IsExact => Name is HolderNames.EntryCaches or HolderNames.Copies;
+    /// <inheritdoc cref="HolderNames.IsExact"/>
+    internal bool IsExact => HolderNames.IsExact(Name);
 
     /// <summary>Whether it is a test double with arrays that would otherwise be buffers.</summary>
     internal bool IsLeftOutDouble { get; init; }
 
-    /// <summary>Whether it has a <c>MemoryCache</c> that does not count itself.</summary>
-    internal bool HasPlainMemoryCache { get; init; }
+    /// <summary>Whether it has a container's own <c>MemoryCache</c>, and that does not count itself.</summary>
+    internal bool HasContainerCache { get; init; }
 
     /// <summary>The name and the bytes.</summary>
     public override string ToString() => FormattableString.Invariant($"{Name}: {Bytes:N0} bytes");

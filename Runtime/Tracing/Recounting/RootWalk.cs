@@ -10,13 +10,19 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
     // One finds that there are doubles, and one the holders behind them.
     private const int MaxRepeatedPasses = 2;
 
-    /// <summary>The buffers that need no count.</summary>
-    public WatchedBuffers? Watched { get; init; }
+    /// <summary>The buffers that belong to a certain count.</summary>
+    public CoveredBuffers? Covered { get; init; }
 
     /// <summary>Distinct objects, of which <see cref="Reached"/> tells whether the roots hold them.</summary>
-    public IReadOnlyList<object> Sought { get; init; } = [];
+    public IEnumerable<object> Sought { get; init; } = [];
 
     public HashSet<object> Reached { get; private set; } = [];
+
+    /// <summary>Whether to fill <see cref="Census"/>.</summary>
+    public bool TakesCensus { get; init; }
+
+    /// <inheritdoc cref="RowBuilder.TakeCensus"/>
+    public IReadOnlyList<CensusEntry> Census { get; private set; } = [];
 
     /// <returns>Null if the walk has given up.</returns>
     public HeldMemory? Run()
@@ -30,7 +36,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
     private HeldMemory Attempt(HeldMemory start)
     {
-        var survey = new Survey(walk);
+        var survey = new Survey(walk, TakesCensus);
         RowPass pass = RunPass(survey, mayEndEarly: true);
         if (pass.HasEndedEarly && walk.TryBeginPass())
             pass = RunPass(survey, mayEndEarly: false);
@@ -46,19 +52,20 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
         HeldMemory held = start with
         {
-            Holders = RowBuilder.Build(survey.Regions.All),
+            Holders = RowBuilder.Build(survey.Regions.All, pass.MemoryCaches.Regions),
             BytesBesideEntryCaches = besideEntryCaches,
             UnreportedCopies = pass.UnreportedCopies,
             SkippedObjects = walk.SkippedObjects,
             Failure = FindFailure(survey),
         };
         Reached = new(Sought.Where(value => !walk.Mark(value)), ReferenceEqualityComparer.Instance);
+        Census = TakesCensus ? RowBuilder.TakeCensus(survey.Regions.All) : [];
         return held;
     }
 
     private RowPass RunPass(Survey survey, bool mayEndEarly)
     {
-        var pass = new RowPass(walk, survey, Watched, mayEndEarly);
+        var pass = new RowPass(walk, survey, Covered, mayEndEarly);
         pass.Run(roots);
         return pass;
     }

@@ -14,13 +14,16 @@ internal readonly record struct TraceCount(long AddedBytes, long UnmeasuredBytes
     public static TraceCount Read(MemoryTrace node, long watchedFieldBytes, long gaugeBytes)
     {
         MemoryTraceStatistics statistics = node.GetStatistics();
-        Int128 unmeasured = (Int128)statistics.AddedBytes + statistics.ReservedBytes + statistics.RentedBytes;
-        Int128 covering = unmeasured + watchedFieldBytes + gaugeBytes;
+        long unmeasured = UnmeasuredBytesOf(statistics);
+        Int128 covering = (Int128)unmeasured + watchedFieldBytes + gaugeBytes;
         return new(
             statistics.AddedBytes,
-            long.CreateSaturating(unmeasured),
+            unmeasured,
             long.CreateSaturating(covering),
             long.CreateSaturating(covering + statistics.Parts.Total + node.PartBytes)
         );
     }
+
+    public static long UnmeasuredBytesOf(MemoryTraceStatistics statistics) =>
+        long.CreateSaturating((Int128)statistics.AddedBytes + statistics.ReservedBytes + statistics.RentedBytes);
 }

@@ -1,0 +1,151 @@
+using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Subject;
+using static MemTrace.Tests.Support.CacheScenario;
+
+namespace MemTrace.Tests.Growth;
+
+public sealed class DriftTests : MeasuringTest
+{
+    private readonly Broker _broker = new();
+
+    [Fact]
+    public void LostReservation_NamesItsNode_AndWithoutChangesNothing()
+    {
+        MemoryGrowth growth = Root.Repeat(() => Root.Child("uploads").TryReserve(5000, out _), _broker)
+            .Without("uploads");
+
+        Assert.Equal(5000, growth.DriftBytesPerRun);
+        Assert.Equal(
+            "The count of 'root/uploads' rises by 5,000 bytes with each run, beyond what the roots hold. A release is lost.",
+            growth.Failure()
+        );
+    }
+
+    [Fact]
+    public void RepeatedRelease_IsFound_AlsoWhenItsGaugeIsNegative()
+    {
+        long used = 0;
+        Root.Child("budget").Gauge(_broker, _ => used);
+
+        Assert.Equal(
+            "The count of 'root/budget' falls by 20 bytes with each run, beyond what the roots drop. A release is repeated.\n"
+                + "A gauge of 'root/budget' has no valid figure. The gauge is negative.",
+            Root.Repeat(() => used -= 20, _broker).Failure()
+        );
+    }
+
+    [Fact]
+    public void GaugeThatThrows_FailsTheAssertion()
+    {
+        Root.Gauge(_broker, _ => throw new InvalidDataException());
+
+        Assert.Equal(
+            "A gauge of 'root' has no valid figure. The function has thrown InvalidDataException.",
+            Root.Repeat(() => { }, _broker).Failure()
+        );
+    }
+
+    [Fact]
+    public void NodeOfEachRun_CountsTowardTheOneAboveIt()
+    {
+        int run = 0;
+
+        MemoryGrowth growth = Root.Repeat(() => Root.Child("requests").Child($"{run++}").Add(64), _broker);
+
+        Assert.StartsWith("The count of 'root/requests' rises by 64 bytes", growth.Failure());
+    }
+
+    [Fact]
+    public void NodesOutsideTheMeasuredOne_AreLeftOut() =>
+        Assert.Null(Root.Child("own").Repeat(() => Root.Child("other").Add(64), _broker).Failure());
+
+    [Fact]
+    public void BacklogThatDrains_IsNoRepeatedRelease()
+    {
+        for (int count = 0; count < 200; count++)
+            _broker.Ready.Enqueue(Block());
+        Root.Add(200_000);
+
+        Assert.Null(Root.Repeat(() => Root.Subtract(_broker.Ready.Dequeue().Length), _broker).Failure());
+    }
+
+    [Fact]
+    public void BatchThatFillsThroughTheSecondHalf_IsNoLostRelease()
+    {
+        Root.Gauge(_broker, broker => 1000L * broker.Ready.Count);
+        int run = 0;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                _broker.Ready.Enqueue(Block());
+                if (++run == 60)
+                    _broker.Ready.Clear();
+            },
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
+    public void BytesThatGoFromOneNodeToAnother_AreNoDrift()
+    {
+        Root.Child("free").Add(1_000_000);
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                Root.Child("free").Subtract(100);
+                Root.Child("used").Add(100);
+            },
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
+    public void RowThatGrows_ExplainsItsOwnCount_SoTheOtherNodeComesFirst()
+    {
+        Root.Child("Broker.Ready").Gauge(_broker, broker => 1000L * broker.Ready.Count);
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                _broker.Ready.Enqueue(Block());
+                Root.Child("window").Add(500);
+            },
+            _broker
+        );
+
+        Assert.StartsWith(
+            "The count of 'root/window' or 'root/Broker.Ready' rises by 468 bytes",
+            growth.Without("Broker.Ready").Failure()
+        );
+    }
+
+    [Fact]
+    public void WatchAndEntryCache_AreNoDrift_AndExplainNone()
+    {
+        using var cache = new EntryCache(Root.Child("log"));
+        Watch("ready", _broker.Ready);
+        long index = 0;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                cache.Append(Entries(++index, 1, payload: 1000));
+                _broker.Ready.Enqueue(Block());
+                Root.Child("window").Add(500);
+            },
+            _broker,
+            cache
+        );
+
+        Assert.StartsWith(
+            "The count of 'root/window' rises by 468 bytes",
+            growth.Without("EntryCache", "Broker").Failure()
+        );
+    }
+}

@@ -1,0 +1,131 @@
+using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Subject;
+using Shop;
+
+namespace MemTrace.Tests.Growth;
+
+public sealed class MeasurementTests : MeasuringTest
+{
+    private readonly Broker _broker = new();
+
+    [Fact]
+    public void Work_RunsOnTheCallersThread_SoManyTimes()
+    {
+        List<int> threads = [];
+
+        Root.MeasureGrowth(() => threads.Add(Environment.CurrentManagedThreadId), _broker).ThrowIfGrowing();
+        Assert.Equal(Enumerable.Repeat(Environment.CurrentManagedThreadId, 128), threads);
+
+        int runs = 0;
+        Root.MeasureGrowth(() => runs++, 16, _broker).ThrowIfGrowing();
+        Assert.Equal(16, runs);
+    }
+
+    [Fact]
+    public async Task AsynchronousRuns_DoNotOverlap_AndMoreOfThemReachALimit()
+    {
+        int running = 0;
+
+        MemoryGrowth few = await Root.MeasureGrowthAsync(KeepAsync, _broker);
+        _broker.Ready.Clear();
+        MemoryGrowth many = await Root.MeasureGrowthAsync(KeepAsync, 400, _broker);
+
+        Assert.StartsWith("Broker.Ready grows", few.Failure());
+        Assert.Equal("Nothing grows in 400 runs.", many.ToString());
+
+        async Task KeepAsync()
+        {
+            Assert.Equal(1, Interlocked.Increment(ref running));
+            await Task.Yield();
+            if (_broker.Ready.Count < 200)
+                _broker.Ready.Enqueue(Block());
+            Interlocked.Decrement(ref running);
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void WhatEndsWithinASecond_IsNoGrowth(bool isHeld)
+    {
+        long counted = 0;
+        Root.Gauge(_broker, _ => counted);
+
+        MemoryGrowth growth = Root.RepeatWithPauses(
+            isHeld ? () => _broker.InFlight.Add(Block()) : () => counted += 1000,
+            pause =>
+            {
+                if (pause < TimeSpan.FromSeconds(1))
+                    return;
+
+                _broker.InFlight.Clear();
+                counted = 0;
+            },
+            [_broker]
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
+    public void SteadyWork_GetsNoLongPause()
+    {
+        TimeSpan paused = TimeSpan.Zero;
+
+        Root.RepeatWithPauses(() => _broker.Retained[0] = Block(), pause => paused += pause, [_broker]);
+
+        Assert.Equal(TimeSpan.FromMilliseconds(140), paused);
+    }
+
+    [Fact]
+    public void IncompleteWalk_FailsWithItsReason() =>
+        Assert.Matches(
+            "^The walk is incomplete.*BrokenStatics",
+            Root.Repeat(() => { }, typeof(BrokenStatics)).Failure()
+        );
+
+    [Fact]
+    public void AsynchronousWork_IsRefusedAtOnce()
+    {
+        int runs = 0;
+        Action asyncVoid = async () => runs += await Task.FromResult(1);
+        Action[] calls =
+        [
+            () => Root.MeasureGrowth(asyncVoid, _broker),
+            () => Root.MeasureGrowth(async () => runs += await Task.FromResult(1), _broker),
+            () => Root.MeasureGrowth(() => Task.FromResult(runs++), _broker),
+            () => Root.MeasureGrowth(() => new ValueTask<int>(runs++), 16, _broker),
+            () => Root.MeasureGrowth(() => Task.FromResult(runs++).ConfigureAwait(false), _broker),
+        ];
+
+        Assert.All(calls, call =>
+            Assert.Contains("MeasureGrowthAsync", Assert.Throws<ArgumentException>(call).Message)
+        );
+        Assert.Equal(0, runs);
+    }
+
+    [Fact]
+    public async Task ExceptionOfTheWork_EndsTheMeasurement()
+    {
+        Assert.Throws<InvalidDataException>(() => Root.MeasureGrowth(() => throw new InvalidDataException(), _broker));
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            Root.MeasureGrowthAsync(() => Task.FromException(new InvalidDataException()), _broker)
+        );
+        await Assert.ThrowsAsync<InvalidOperationException>(() => Root.MeasureGrowthAsync(() => null!, _broker));
+    }
+
+    [Fact]
+    public void BadArguments_AreRefusedBeforeTheFirstRun()
+    {
+        Action work = () => Assert.Fail("The work has run.");
+
+        Assert.Throws<ArgumentNullException>("work", () => Root.MeasureGrowth(null!, _broker));
+        Assert.Throws<ArgumentNullException>("work", () => Root.MeasureGrowth<int>(null!, _broker));
+        Assert.Throws<ArgumentNullException>("work", () =>
+        {
+            _ = Root.MeasureGrowthAsync(null!, _broker);
+        });
+        Assert.Throws<ArgumentOutOfRangeException>("runs", () => Root.MeasureGrowth(work, 15, _broker));
+        Assert.Throws<ArgumentException>("roots", () => Root.MeasureGrowth(work));
+    }
+}

@@ -1,0 +1,40 @@
+using MemTrace.Tests.Support;
+
+namespace MemTrace.Tests.Growth;
+
+public sealed class SeededWorkloadTests
+{
+    [Fact]
+    public void Assertion_ThrowsExactlyForALeakOrADrift_AndNamesIt()
+    {
+        SeededWorkload[] all = [.. Enumerable.Range(0, LongTests.Scale(2000)).Select(seed => new SeededWorkload(seed))];
+
+        Assert.Empty(
+            all.Where(one => !IsJudgedRight(one)).Select(one => $"Seed {one.Seed}, {one.Drift}: {one.Growth}")
+        );
+        Assert.Contains(all, one => one is { Leaks: [], Drift: null });
+        Assert.Contains(all, one => one is { Leaks: [_, _] });
+        Assert.Contains(all, one => one is { Leaks: [], Drift.BytesPerRun: > 0 });
+        Assert.Contains(all, one => one is { Leaks: [], Drift.BytesPerRun: < 0 });
+    }
+
+    private static bool IsJudgedRight(SeededWorkload workload)
+    {
+        MemoryGrowth growth = workload.Growth;
+        string message = growth.Failure() ?? "";
+        bool hasTheLeaks = growth.Holders.Select(row => row.Name).Order().SequenceEqual(workload.Leaks.Order());
+        bool passesWithoutThem = growth.Without([.. workload.Leaks]).Failure() is null;
+        return hasTheLeaks
+            && workload switch
+            {
+                { Leaks: [], Drift: null } => message == "",
+                { Leaks: [], Drift: var (path, bytes) } => growth.DriftBytesPerRun == bytes
+                    && message.StartsWith($"The count of '{path}' ", StringComparison.Ordinal)
+                    && message.EndsWith(bytes > 0 ? "lost." : "repeated.", StringComparison.Ordinal),
+
+                // A leak may explain a count that rises.
+                _ => workload.Leaks.All(row => message.Contains($"{row} grows by", StringComparison.Ordinal))
+                    && (workload.Drift?.BytesPerRun > 0 || passesWithoutThem == workload.Drift is null),
+            };
+    }
+}

@@ -1,0 +1,111 @@
+using System.Buffers;
+using System.Collections;
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+using System.Text;
+
+namespace MemTrace;
+
+/// <summary>Reads the unused part of the array of a .NET collection. A list that has room grows long before the heap does. Immutable.</summary>
+/// <remarks>The names of the fields are internal to .NET. A test for each fails if it changes.</remarks>
+internal sealed class SpareCapacity
+{
+    private static readonly Row[] s_rows =
+    [
+        new(typeof(List<>).FullName!, "_items", "_size"),
+        new(typeof(ArrayList).FullName!, "_items", "_size"),
+        new(typeof(Queue<>).FullName!, "_array", "_size"),
+        new(typeof(Stack<>).FullName!, "_array", "_size"),
+        new(typeof(PriorityQueue<,>).FullName!, "_nodes", "_size"),
+        new(typeof(SortedList<,>).FullName!, "keys", "_size"),
+        new(typeof(Dictionary<,>).FullName!, "_entries", "_count", Removed: "_freeCount"),
+        new(typeof(HashSet<>).FullName!, "_entries", "_count", Removed: "_freeCount"),
+        new(typeof(ArrayBufferWriter<>).FullName!, "_buffer", "_index"),
+        new(typeof(MemoryStream).FullName!, "_buffer", "_length"),
+        new(typeof(StringBuilder).FullName!, "m_ChunkChars", "m_ChunkLength"),
+        new("System.Collections.Generic.Deque`1", "_array", "_size"),
+        new(
+            "System.Collections.Concurrent.ConcurrentQueueSegment`1",
+            "_slots",
+            "_headAndTail.Tail",
+            Removed: "_headAndTail.Head"
+        ),
+    ];
+
+    private static readonly ConditionalWeakTable<Type, SpareCapacity?> s_all = [];
+
+    private readonly Func<object, Array?> _readArray;
+    private readonly Func<object, int> _readAdded;
+    private readonly Func<object, int>? _readRemoved;
+    private readonly int _elementBytes;
+
+    private SpareCapacity(FieldInfo[] array, FieldInfo[] added, FieldInfo[]? removed)
+    {
+        ArrayType = array[^1].FieldType;
+        _elementBytes = HeapLayout.OfField(ArrayType.GetElementType()!);
+        (_readArray, _readAdded) = (Compile<Array?>(array), Compile<int>(added));
+        _readRemoved = removed is null ? null : Compile<int>(removed);
+    }
+
+    public Type ArrayType { get; }
+
+    /// <summary>Null unless the type is such a collection.</summary>
+    public static SpareCapacity? Of(Type type) => s_all.GetValue(type, Describe);
+
+    public long BytesOf(object collection)
+    {
+        int length = _readArray(collection)?.Length ?? 0;
+
+        // A writer may be between two of these fields, and a concurrent queue adds to the tail of a full segment.
+        int used = Math.Clamp(_readAdded(collection) - (_readRemoved?.Invoke(collection) ?? 0), 0, length);
+        return (long)(length - used) * _elementBytes;
+    }
+
+    private static SpareCapacity? Describe(Type type)
+    {
+        string? name = HeapLayout.DefinitionOf(type).FullName;
+        return
+            Array.Find(s_rows, one => one.Class == name) is { } row
+            && FindPath(type, row.Array) is [.., { FieldType.IsArray: true }] array
+            && FindNumber(type, row.Added) is { } added
+            ? new(array, added, row.Removed is null ? null : FindNumber(type, row.Removed))
+            : null;
+    }
+
+    private static FieldInfo[]? FindNumber(Type type, string names) =>
+        FindPath(type, names) is [.., var last] path && last.FieldType == typeof(int) ? path : null;
+
+    // A field, or a field of a struct in a field. Empty if there is none.
+    private static FieldInfo[] FindPath(Type type, string names)
+    {
+        List<FieldInfo> path = [];
+        foreach (string name in names.Split('.'))
+        {
+            if (HeapLayout.FieldsOf(type).FirstOrDefault(one => one.Name == name) is not { } field)
+                return [];
+
+            path.Add(field);
+            type = field.FieldType;
+        }
+
+        return [.. path];
+    }
+
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "No root is walked without dynamic code.")]
+    private static Func<object, T> Compile<T>(FieldInfo[] path)
+    {
+        var method = new DynamicMethod(path[^1].Name, typeof(T), [typeof(object)], restrictedSkipVisibility: true);
+        ILGenerator code = method.GetILGenerator();
+        code.Emit(OpCodes.Ldarg_0);
+        code.Emit(OpCodes.Castclass, path[0].DeclaringType!);
+        foreach (FieldInfo field in path)
+            code.Emit(OpCodes.Ldfld, field);
+        code.Emit(OpCodes.Ret);
+        return method.CreateDelegate<Func<object, T>>();
+    }
+
+    /// <summary>The collection uses as many elements of its array as it has added and not removed.</summary>
+    private sealed record Row(string Class, string Array, string Added, string? Removed = null);
+}

@@ -1,0 +1,62 @@
+namespace MemTrace;
+
+/// <summary>What each node has counted during one measurement: by <c>Add</c>, reservations, traced pools and gauges. Not thread-safe.</summary>
+/// <remarks>
+/// It has the nodes and gauges that outlast the warm-up. A later node counts toward the one above it. A later gauge is left out:
+/// it may be another test's, and its bytes leave with its owner.
+/// </remarks>
+internal sealed class CountHistory
+{
+    private readonly MemoryTrace _top;
+    private readonly Registration<long>[] _gauges;
+    private readonly HashSet<MemoryTrace> _nodes = [];
+    private readonly Dictionary<int, Dictionary<MemoryTrace, long>> _readings = [];
+
+    /// <param name="top">The measured node.</param>
+    /// <param name="gauges">The gauges at and below it that belong to no other test.</param>
+    public CountHistory(MemoryTrace top, Registration<long>[] gauges)
+    {
+        (_top, _gauges) = (top, gauges);
+        AddNodes(top);
+        _nodes.UnionWith(gauges.Select(gauge => gauge.Node));
+    }
+
+    /// <summary>Reads all counts, after so many runs.</summary>
+    public void Read(int runs)
+    {
+        Dictionary<MemoryTrace, long> counts = _readings[runs] = _nodes.ToDictionary(node => node, _ => 0L);
+        ReadNode(_top, _top, counts);
+
+        // The trace has no negative figure of a gauge, and a repeated release soon leads to one.
+        foreach (Registration<long> gauge in _gauges)
+            Add(counts, gauge.Node, gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes);
+    }
+
+    /// <summary>The nodes whose counts rise or fall at one pace between these readings, each with that pace.</summary>
+    public (MemoryTrace Node, double BytesPerRun)[] FindMoving(int[] runs) =>
+        [.. from node in _nodes let series = SumOf([node], runs) where series.IsEven select (node, series.MeanPace)];
+
+    public Series SumOf(MemoryTrace[] nodes, int[] runs) =>
+        new(
+            runs,
+            Array.ConvertAll(runs, at => nodes.Aggregate(0L, (sum, node) => Saturating.Add(sum, _readings[at][node])))
+        );
+
+    private static void Add(Dictionary<MemoryTrace, long> counts, MemoryTrace node, long bytes) =>
+        counts[node] = Saturating.Add(counts[node], bytes);
+
+    private static void ReadNode(MemoryTrace node, MemoryTrace above, Dictionary<MemoryTrace, long> counts)
+    {
+        MemoryTrace known = counts.ContainsKey(node) ? node : above;
+        Add(counts, known, TraceCount.UnmeasuredBytesOf(node.GetStatistics(includeDescendants: false)));
+        foreach (MemoryTrace child in node.GetChildren())
+            ReadNode(child, known, counts);
+    }
+
+    private void AddNodes(MemoryTrace node)
+    {
+        _nodes.Add(node);
+        foreach (MemoryTrace child in node.GetChildren())
+            AddNodes(child);
+    }
+}

@@ -1,0 +1,46 @@
+using System.Globalization;
+
+namespace MemTrace;
+
+/// <summary>Writes the lines of a failed <see cref="MemoryGrowth.ThrowIfGrowing"/>.</summary>
+internal static class GrowthMessage
+{
+    private const int MaxNames = 8;
+
+    public static IEnumerable<string> ForRows(GrowingHolder[] rows, int runs)
+    {
+        foreach (GrowingHolder row in rows)
+            yield return Describe(row);
+        if (rows.Length > 0)
+            yield return $"If {(rows.Length == 1 ? "it" : "one")} has a limit that {Format(runs)} runs do not reach, pass its name to Without.";
+    }
+
+    public static IEnumerable<string> ForDrift(Drift drift)
+    {
+        string count = $"The count of {Join(" or ", [.. drift.Paths.Select(path => $"'{path}'")])}";
+        string amount = $"by {Format(Math.Abs(drift.BytesPerRun))} bytes with each run";
+        if (drift.BytesPerRun > 0)
+            yield return $"{count} rises {amount}, beyond what the roots hold. A release is lost.";
+        if (drift.BytesPerRun < 0)
+            yield return $"{count} falls {amount}, beyond what the roots drop. A release is repeated.";
+    }
+
+    public static string Describe(GrowingHolder row)
+    {
+        // New objects need a longer array to hold them. That is worth a word only if it is most of the growth.
+        bool hasNewObjects = row.Types.Where(IsNew).Sum(type => type.BytesPerRun) > row.BytesPerRun / 2;
+        string[] types = [.. row.Types.Where(type => !hasNewObjects || IsNew(type)).Select(type => type.ToString())];
+        return $"{row.Name} grows by {Format(row.BytesPerRun)} bytes with each run: {Join(", ", types)}.";
+
+        static bool IsNew(GrowingType type) => type.CountPerRun > 0;
+    }
+
+    public static string Format(double number) =>
+        number.ToString(number < 10 ? "0.##" : "N0", CultureInfo.InvariantCulture);
+
+    private static string Join(string separator, string[] names) =>
+        string.Join(
+            separator,
+            names.Length > MaxNames ? [.. names[..MaxNames], $"{names.Length - MaxNames} more"] : names
+        );
+}
