@@ -3,7 +3,7 @@ using MemTrace.Analyzers.Tests.Tools;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>An ordinary test suite with one recount in its fixture, built from the packed packages.</summary>
+/// <summary>An ordinary test suite with a recount in its fixture and a test of growth, built from the packed packages.</summary>
 [Collection(nameof(InstalledTool))]
 public sealed class RecountFixtureTests(InstalledTool tool)
 {
@@ -42,11 +42,36 @@ public sealed class RecountFixtureTests(InstalledTool tool)
                 // A fault goes here.
             }
         }
+
+        public sealed class Viewer(Gallery gallery)
+        {
+            public void Refresh() => gallery.Refreshes++;
+        }
+
+        public sealed class Gallery(IMailer mailer)
+        {
+            readonly Queue<string> _lastSeen = [];
+            public event Action? Changed;
+            public int Refreshes;
+
+            public async Task<string> ShowAsync(bool unsubscribes)
+            {
+                var viewer = new Viewer(this);
+                Changed += viewer.Refresh;
+                _lastSeen.Enqueue(Guid.NewGuid().ToString());
+                if (_lastSeen.Count > 50)
+                    _lastSeen.Dequeue();
+                await mailer.SendAsync(new byte[500]);
+                if (unsubscribes)
+                    Changed -= viewer.Refresh;
+                return new string('x', 20_000);
+            }
+        }
         """;
 
     private const string Server = """
         var builder = WebApplication.CreateBuilder(args);
-        builder.Services.AddSingleton<Album>();
+        builder.Services.AddSingleton<Album>().AddSingleton<Gallery>();
         var app = builder.Build();
         app.MapPost("/photos", async (HttpRequest request, Album album) =>
         {
@@ -54,6 +79,8 @@ public sealed class RecountFixtureTests(InstalledTool tool)
             await request.Body.ReadExactlyAsync(bytes);
             await album.AddAsync(bytes);
         });
+        app.MapGet("/healthy", (Gallery gallery) => gallery.ShowAsync(unsubscribes: true));
+        app.MapGet("/leaking", (Gallery gallery) => gallery.ShowAsync(unsubscribes: false));
         app.Run();
         """;
 
@@ -85,6 +112,29 @@ public sealed class RecountFixtureTests(InstalledTool tool)
                 Assert.Equal((count, count, count), (_store.Rows.Count, _mailer.Invocations.Count, _audited.Count));
             }
 
+            [Fact]
+            public async Task HealthyRequest_DoesNotGrow()
+            {
+                (await MeasureAsync("/healthy")).ThrowIfGrowing();
+                Assert.Equal(128, _mailer.Invocations.Count);
+            }
+
+            [Fact]
+            public async Task LeakingRequest_FailsByItsName()
+            {
+                MemoryGrowth growth = await MeasureAsync("/leaking");
+                Assert.StartsWith(
+                    "Gallery.Changed grows by 96 bytes with each run: 1 Action, 1 Viewer.",
+                    Assert.Throws<MemoryMismatchException>(growth.ThrowIfGrowing).Message);
+                growth.Without("Gallery.Changed").ThrowIfGrowing();
+            }
+
+            async Task<MemoryGrowth> MeasureAsync(string path)
+            {
+                using HttpClient client = CreateClient();
+                return await MemoryTrace.Default.MeasureGrowthAsync(() => client.GetStringAsync(path), Services);
+            }
+
             public override async ValueTask DisposeAsync()
             {
                 MemoryTrace.Default.Recount(Services).ThrowIfUncounted();
@@ -105,7 +155,7 @@ public sealed class RecountFixtureTests(InstalledTool tool)
         """;
 
     [Fact]
-    public async Task CorrectCodePasses_AndAPlantedQueueFailsByItsName()
+    public async Task CorrectCodePasses_AndPlantedFaultsFailByTheirNames()
     {
         tool.Write("Fixture/global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
         tool.WriteProject("Fixture/Library", items: InstalledTool.Runtime);
@@ -123,7 +173,7 @@ public sealed class RecountFixtureTests(InstalledTool tool)
         );
         tool.Write("Fixture/Tests/AlbumTests.cs", Tests);
 
-        Assert.Contains("succeeded: 6", await TestAsync(exitCode: 0));
+        Assert.Contains("succeeded: 12", await TestAsync(exitCode: 0));
 
         tool.Write(
             "Fixture/Library/Album.cs",

@@ -10,6 +10,7 @@ Dictionary<string, Action> tables = new()
     ["walk"] = WalkTable.Print,
     ["recount"] = WalkTable.PrintRecounts,
     ["rows"] = WalkTable.PrintRowCosts,
+    ["growth"] = GrowthTable.Print,
     [OnRequest] = WalkTable.PrintHuge,
 };
 if (args.FirstOrDefault(name => !tables.ContainsKey(name)) is { } unknown)

@@ -35,6 +35,42 @@ public sealed class DriftTests : MeasuringTest
     }
 
     [Fact]
+    public void LostReleaseOfVaryingSize_IsFound()
+    {
+        var random = new Random(1);
+
+        Assert.InRange(Root.Repeat(() => Root.Add(random.Next(500, 1500)), _broker).DriftBytesPerRun, 900, 1100);
+    }
+
+    [Fact]
+    public void ExactCountThatRisesByChance_IsNoDrift()
+    {
+        Root.Gauge(_broker, broker => broker.Retained[0].Length);
+        Dictionary<int, int> sizes = new()
+        {
+            [1] = 9000,
+            [30] = 200,
+            [64] = 5000,
+            [74] = 5100,
+            [96] = 5400,
+            [110] = 5600,
+            [128] = 5800,
+        };
+        int run = 0;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                if (sizes.TryGetValue(++run, out int size))
+                    _broker.Retained[0] = new byte[size];
+            },
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
     public void GaugeThatThrows_FailsTheAssertion()
     {
         Root.Gauge(_broker, _ => throw new InvalidDataException());

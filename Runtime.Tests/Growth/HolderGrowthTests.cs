@@ -118,6 +118,40 @@ public sealed class HolderGrowthTests : MeasuringTest
     }
 
     [Fact]
+    public void LongStringThatGetsLonger_IsFound()
+    {
+        string[] log = [new string('x', 100_000)];
+
+        Assert.StartsWith(
+            "libraries grows by 6 bytes with each run: a longer String.",
+            Root.Repeat(() => log[0] += "run", [log]).Failure()
+        );
+    }
+
+    [Fact]
+    public void ValueThatIsLargerEachTimeByChance_DoesNotGrow()
+    {
+        int run = 0;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+                _broker.Retained[0] = new byte[
+                    ++run switch
+                    {
+                        12 => 5000,
+                        32 => 5240,
+                        64 => 5520,
+                        128 => 6400,
+                        _ => 5500,
+                    }
+                ],
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
     public void LeakOfEveryTenthRun_IsFound()
     {
         int run = 0;

@@ -9,8 +9,11 @@ public sealed class SeededWorkloadTests
     {
         SeededWorkload[] all = [.. Enumerable.Range(0, LongTests.Scale(2000)).Select(seed => new SeededWorkload(seed))];
 
-        Assert.Empty(
-            all.Where(one => !IsJudgedRight(one)).Select(one => $"Seed {one.Seed}, {one.Drift}: {one.Growth}")
+        Assert.All(all, one =>
+            Assert.True(
+                IsJudgedRight(one),
+                $"Seed {one.Seed}, {string.Join(", ", one.Leaks)} {one.Drift}: {one.Growth}"
+            )
         );
         Assert.Contains(all, one => one is { Leaks: [], Drift: null });
         Assert.Contains(all, one => one is { Leaks: [_, _] });

@@ -6,6 +6,7 @@ namespace MemTrace;
 /// <param name="Type">Their type.</param>
 /// <param name="Count">How many they are.</param>
 /// <param name="Bytes">Their own heap bytes.</param>
+/// <param name="WatchedBytes">The part of those that is the content of buffers which a watch reads.</param>
 /// <param name="SpareBytes">The unused capacity that the row's collections have in arrays of this type.</param>
 internal readonly record struct CensusEntry(
     string Row,
@@ -13,5 +14,6 @@ internal readonly record struct CensusEntry(
     Type Type,
     long Count = 0,
     long Bytes = 0,
+    long WatchedBytes = 0,
     long SpareBytes = 0
 );

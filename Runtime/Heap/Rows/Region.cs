@@ -41,7 +41,7 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     {
         Buffers = default;
         foreach (TypeTally tally in Tallies)
-            (tally.Count, tally.Bytes, tally.SpareBytes) = (0, 0, 0);
+            (tally.Count, tally.Bytes, tally.WatchedBytes, tally.SpareBytes) = (0, 0, 0, 0);
     }
 
     private TypeTally TallyOf(RowType type)
@@ -62,6 +62,9 @@ internal sealed class TypeTally(Region region, TypeFacts type)
     public long Count { get; set; }
 
     public long Bytes { get; set; }
+
+    /// <inheritdoc cref="BufferSums.Watched"/>
+    public long WatchedBytes { get; set; }
 
     /// <summary>The <see cref="SpareCapacity"/> of these objects. Only a census reads it.</summary>
     public long SpareBytes { get; set; }

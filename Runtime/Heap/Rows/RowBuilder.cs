@@ -52,7 +52,7 @@ internal static class RowBuilder
             foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
             {
                 Type type = tally.Type.Type;
-                census.Add(new(label.Name, isService, type, tally.Count, tally.Bytes));
+                census.Add(new(label.Name, isService, type, tally.Count, tally.Bytes, tally.WatchedBytes));
                 if (tally.SpareBytes > 0)
                     census.Add(
                         new(label.Name, isService, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes)

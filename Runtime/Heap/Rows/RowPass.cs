@@ -215,7 +215,11 @@ internal sealed class RowPass : IReferenceVisitor
         if (type.Spare is { } spare)
             tally.SpareBytes += spare.BytesOf(value);
         if (facts.BufferBytesOf(value, _parent) is > 0 and long bytes)
-            _region.Buffers += _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
+        {
+            BufferSums sums = _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
+            _region.Buffers += sums;
+            tally.WatchedBytes += sums.Watched;
+        }
     }
 
     // Marks a new object. Returns its type if it belongs to the present region.

@@ -32,9 +32,9 @@ internal sealed class CountHistory
             Add(counts, gauge.Node, gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes);
     }
 
-    /// <summary>The nodes whose counts rise or fall at one pace between these readings, each with that pace.</summary>
-    public (MemoryTrace Node, double BytesPerRun)[] FindMoving(int[] runs) =>
-        [.. from node in _nodes let series = SumOf([node], runs) where series.IsEven select (node, series.MeanPace)];
+    /// <summary>The nodes whose counts rise or fall evenly between these readings.</summary>
+    public MovingCount[] FindMoving(int[] runs) =>
+        [.. _nodes.Select(node => new MovingCount(node, SumOf([node], runs))).Where(count => count.Bytes.IsEven)];
 
     public Series SumOf(MemoryTrace[] nodes, int[] runs) =>
         new(
@@ -60,3 +60,6 @@ internal sealed class CountHistory
             AddNodes(child);
     }
 }
+
+/// <summary>A node whose own count rises or falls evenly.</summary>
+internal readonly record struct MovingCount(MemoryTrace Node, Series Bytes);

@@ -13,7 +13,7 @@ internal sealed record Drift(double BytesPerRun, string[] Paths)
     /// <param name="holders">The rows that grow.</param>
     public static Drift Find(CountHistory counts, int[] runs, RowHistory rows, GrowingHolder[] holders)
     {
-        (MemoryTrace Node, double BytesPerRun)[] moving = counts.FindMoving(runs);
+        MovingCount[] moving = counts.FindMoving(runs);
         (Drift rise, Drift fall) = (FindIn(direction: 1), FindIn(direction: -1));
 
         // Bytes that only go from one node to another are no drift.
@@ -22,25 +22,34 @@ internal sealed record Drift(double BytesPerRun, string[] Paths)
 
         Drift FindIn(int direction)
         {
-            (MemoryTrace Node, double BytesPerRun)[] nodes = Array.FindAll(moving, one =>
-                direction * one.BytesPerRun > 0
+            MovingCount[] suspects = WithoutChance(
+                [.. moving.Where(one => direction * one.Bytes.MeanPace > 0)],
+                direction,
+                rows
             );
-            if (nodes.Length == 0)
+            if (suspects.Length == 0)
                 return s_none;
 
-            Series count = counts.SumOf([.. nodes.Select(one => one.Node)], rows.Runs);
+            Series count = counts.SumOf([.. suspects.Select(one => one.Node)], rows.Runs);
             double unexplained = Math.Max(0, direction * count.LastPace - rows.Explain(count));
             return new(
                 direction * unexplained,
-                [
-                    .. nodes
-                        .OrderByDescending(one => direction * (one.BytesPerRun - GrowthOf(one.Node)))
-                        .Select(one => one.Node.Path),
-                ]
+                [.. suspects.OrderByDescending(one => direction * BeyondItsRow(one)).Select(one => one.Node.Path)]
             );
         }
 
         // A node may be named for the field that it counts.
-        double GrowthOf(MemoryTrace node) => Array.Find(holders, row => row.Name == node.Name)?.BytesPerRun ?? 0;
+        double BeyondItsRow(MovingCount count) =>
+            count.Bytes.MeanPace - (Array.Find(holders, row => row.Name == count.Node.Name)?.BytesPerRun ?? 0);
+    }
+
+    // The exact count of values that vary in size can go one way by chance. Its pace then varies too, and those values have gone with it.
+    private static MovingCount[] WithoutChance(MovingCount[] counts, int direction, RowHistory rows)
+    {
+        if (Array.TrueForAll(counts, count => count.Bytes.IsLinear))
+            return counts;
+
+        double fastest = rows.FindFastest(direction);
+        return Array.FindAll(counts, count => count.Bytes.IsLinear || direction * count.Bytes.MeanPace > 2 * fastest);
     }
 }

@@ -31,27 +31,38 @@ internal sealed class RowHistory(int[] runs)
         ];
 
     /// <summary>The bytes for each run by which the rows explain the last interval of a count.</summary>
-    /// <remarks>The count has no watches and no entry caches, so their bytes explain nothing.</remarks>
     /// <inheritdoc cref="TypeHistory.Explain" path="/param"/>
     public double Explain(Series count)
     {
-        var watched = new Series(runs, [.. _recounts.Select(one => one.Held.Holders.Sum(row => row.Buffers.Watched))]);
-
         // One row can grow while another shrinks. And an object that two rows share can go from one to the other.
-        double bytes = Math.Max(Sum(entry => entry.Row), Sum(_ => "all rows"));
-        return Math.Max(0, bytes - Math.Max(0, Math.Sign(count.LastPace) * watched.LastPace));
+        return Math.Max(Sum(entry => entry), Sum(entry => entry with { Row = "all rows" }));
 
-        double Sum(Func<CensusEntry, string> rowOf) =>
-            Collect(entry => HolderNames.IsExact(entry.Row) ? null : rowOf(entry)).Sum(type => type.Explain(count));
+        double Sum(Func<CensusEntry, CensusEntry> place) => CollectCountable(place).Sum(type => type.Explain(count));
     }
+
+    /// <summary>The largest <see cref="TypeHistory.LastPaceIn"/> of any objects, steady or not.</summary>
+    public double FindFastest(int direction) =>
+        CollectCountable(entry => entry).Select(type => type.LastPaceIn(direction)).DefaultIfEmpty().Max();
+
+    // The counts leave out watches and entry caches, so their bytes explain nothing.
+    private IReadOnlyCollection<TypeHistory> CollectCountable(Func<CensusEntry, CensusEntry> place) =>
+        Collect(census =>
+            census
+                .Where(entry => !HolderNames.IsExact(entry.Row))
+                .Select(entry => place(entry with { Bytes = entry.Bytes - entry.WatchedBytes }))
+        );
 
     // A service gets a row of its own when it has grown enough. The last recount names it in all of them.
     private IReadOnlyCollection<TypeHistory> CollectByRow()
     {
         HashSet<string> rows = [.. Last.Held.Holders.Select(row => row.Name)];
-        return Collect(entry => entry.IsService && !rows.Contains(entry.Row) ? HolderNames.Libraries : entry.Row);
+        return Collect(census =>
+            census.Select(entry =>
+                entry.IsService && !rows.Contains(entry.Row) ? entry with { Row = HolderNames.Libraries } : entry
+            )
+        );
     }
 
-    private IReadOnlyCollection<TypeHistory> Collect(Func<CensusEntry, string?> rowOf) =>
-        TypeHistory.Collect(runs[.._recounts.Count], [.. _recounts.Select(one => one.Census)], rowOf);
+    private IReadOnlyCollection<TypeHistory> Collect(Func<IEnumerable<CensusEntry>, IEnumerable<CensusEntry>> adapt) =>
+        TypeHistory.Collect(runs[.._recounts.Count], [.. _recounts.Select(one => adapt(one.Census))]);
 }

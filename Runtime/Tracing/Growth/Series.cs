@@ -1,20 +1,20 @@
 namespace MemTrace;
 
-/// <summary>A figure after several numbers of runs. An interval lies between two of those.</summary>
+/// <summary>A figure after several numbers of runs. An interval lies between two of those, and its pace is the change for each run.</summary>
 /// <param name="runs">The numbers of runs, in rising order.</param>
 /// <param name="values">The figure after each.</param>
 internal readonly struct Series(int[] runs, long[] values)
 {
-    // A figure that only varies rises three times in a row in one of 24 measurements, but rarely at one pace.
-    private const int FastestToSlowest = 2;
+    // By how much two paces may differ. A figure that only varies rises three times in a row in one of 24 measurements.
+    private const double SimilarFactor = 2;
+    private const double EqualFactor = 1.03;
 
-    /// <summary>The change for each run, in each interval.</summary>
-    public IEnumerable<double> Paces => Enumerable.Range(0, values.Length - 1).Select(PaceIn);
+    public double[] Paces => [.. Enumerable.Range(0, values.Length - 1).Select(PaceIn)];
 
     /// <summary>The pace of the last interval, which is the furthest from the warm-up.</summary>
     public double LastPace => PaceIn(values.Length - 2);
 
-    /// <summary>The change for each run, over all intervals.</summary>
+    /// <summary>The pace over all intervals.</summary>
     public double MeanPace => Pace(0, values.Length - 1);
 
     /// <summary>Whether it rises in every interval.</summary>
@@ -32,16 +32,27 @@ internal readonly struct Series(int[] runs, long[] values)
         }
     }
 
-    /// <summary>Whether it rises in every interval, or falls in every one, at about the same pace.</summary>
-    public bool IsEven => AreAlike([.. Paces]);
+    /// <summary>Whether it rises in every interval, or falls in every one, at a similar pace.</summary>
+    public bool IsEven => LastPace != 0 && AreWithin(SimilarFactor, Paces);
 
-    /// <summary>Whether it changes about in proportion to another series, in the intervals in which that one changes. There must be one.</summary>
+    /// <summary>Whether it changes at one pace.</summary>
+    public bool IsLinear => AreWithin(EqualFactor, Paces);
+
+    /// <summary>Whether the last interval adds exactly twice as much as the one before, as an array that doubles does.</summary>
+    public bool HasDoublingSteps => values[^1] - values[^2] == 2 * (values[^2] - values[^3]);
+
+    public bool HasDoubled => values[^1] / 2 >= values[0];
+
+    /// <summary>Whether it changes in proportion to another series, in the intervals in which that one changes. There must be one.</summary>
     public bool Follows(Series other) =>
-        AreAlike([.. Paces.Zip(other.Paces).Where(pair => pair.Second != 0).Select(pair => pair.First / pair.Second)]);
+        AreWithin(
+            EqualFactor,
+            [.. Paces.Zip(other.Paces).Where(pair => pair.Second != 0).Select(pair => pair.First / pair.Second)]
+        );
 
-    private static bool AreAlike(double[] numbers) =>
-        (numbers.Min() > 0 && numbers.Max() <= FastestToSlowest * numbers.Min())
-        || (numbers.Max() < 0 && numbers.Min() >= FastestToSlowest * numbers.Max());
+    private static bool AreWithin(double factor, double[] numbers) =>
+        (numbers.Min() > 0 && numbers.Max() <= factor * numbers.Min())
+        || (numbers.Max() < 0 && numbers.Min() >= factor * numbers.Max());
 
     private double PaceIn(int interval) => Pace(interval, interval + 1);
 

@@ -17,32 +17,34 @@ internal sealed class TypeHistory(string row, Type type, int[] runs)
 
     private Series Bytes => new(runs, _bytes);
 
+    /// <summary>Without the spare capacity of collections.</summary>
     private Series UsedBytes => new(runs, _usedBytes);
 
-    private bool PilesUp => Counts.Rises && (LeavesAnObjectEachRun || IsSteady(Bytes));
+    private bool PilesUp => Counts.Rises && (LeavesAnObjectEachRun || RisesEvenly(Bytes));
 
     // That many objects are no accident. Their pace may be uneven, as beside a cache of the same type that fills up.
     private bool LeavesAnObjectEachRun => Counts.Paces.Min() >= 1 && Bytes.LastPace > 0;
 
+    // The values of a full cache vary in size. Their sum can rise evenly by chance, but it then has none of these signs.
+    private bool GetsLonger =>
+        RisesEvenly(UsedBytes)
+        && (HasMoreElements || UsedBytes.HasDoubled || UsedBytes.IsLinear || Bytes.HasDoublingSteps);
+
+    private bool HasMoreElements => UsedBytes.LastPace != Bytes.LastPace;
+
+    private bool Drains => Counts.LastPace < 0 && Counts.IsEven;
+
     /// <param name="runs">After how many runs each census was taken.</param>
     /// <param name="censuses">One for each.</param>
-    /// <param name="rowOf">The row in which an entry is judged, or null to leave it out.</param>
-    public static IReadOnlyCollection<TypeHistory> Collect(
-        int[] runs,
-        IReadOnlyList<CensusEntry>[] censuses,
-        Func<CensusEntry, string?> rowOf
-    )
+    public static IReadOnlyCollection<TypeHistory> Collect(int[] runs, IEnumerable<CensusEntry>[] censuses)
     {
-        Dictionary<(string, Type), TypeHistory> all = new(censuses[^1].Count);
+        Dictionary<(string, Type), TypeHistory> all = [];
         for (int at = 0; at < censuses.Length; at++)
         {
             foreach (CensusEntry entry in censuses[at])
             {
-                if (rowOf(entry) is not { } row)
-                    continue;
-
-                if (!all.TryGetValue((row, entry.Type), out TypeHistory? history))
-                    all.Add((row, entry.Type), history = new(row, entry.Type, runs));
+                if (!all.TryGetValue((entry.Row, entry.Type), out TypeHistory? history))
+                    all.Add((entry.Row, entry.Type), history = new(entry.Row, entry.Type, runs));
                 history._counts[at] += entry.Count;
                 history._bytes[at] += entry.Bytes;
                 history._usedBytes[at] += entry.Bytes - entry.SpareBytes;
@@ -53,26 +55,23 @@ internal sealed class TypeHistory(string row, Type type, int[] runs)
     }
 
     /// <summary>Null unless it grows steadily.</summary>
-    public GrowingType? FindGrowth()
-    {
-        if (PilesUp)
-            return new(HolderNames.OfType(type), Counts.LastPace, Bytes.LastPace);
+    public GrowingType? FindGrowth() =>
+        PilesUp ? new(HolderNames.OfType(type), Counts.LastPace, Bytes.LastPace)
+        : GetsLonger ? new(HolderNames.OfType(type), countPerRun: 0, UsedBytes.LastPace)
+        : null;
 
-        return IsSteady(UsedBytes) ? new(HolderNames.OfType(type), countPerRun: 0, UsedBytes.LastPace) : null;
-    }
+    /// <summary>The bytes for each run that it has gained in the last interval, or lost if the direction is -1.</summary>
+    public double LastPaceIn(int direction) => Math.Max(direction * Bytes.LastPace, direction * UsedBytes.LastPace);
 
     /// <summary>The bytes for each run by which these objects explain the last interval of a count. Objects that only vary explain nothing.</summary>
     /// <param name="count">The count at each recount. It changes in the last interval.</param>
     public double Explain(Series count)
     {
-        int direction = Math.Sign(count.LastPace);
-        return Math.Max(PaceOf(Bytes), PaceOf(UsedBytes));
-
-        double PaceOf(Series bytes) =>
-            direction * bytes.LastPace is > 0 and double pace && (PilesUp || bytes.IsEven || bytes.Follows(count))
-                ? pace
-                : 0;
+        double pace = LastPaceIn(Math.Sign(count.LastPace));
+        return pace > 0 && (PilesUp || GetsLonger || Drains || Bytes.Follows(count) || UsedBytes.Follows(count))
+            ? pace
+            : 0;
     }
 
-    private static bool IsSteady(Series bytes) => bytes.LastPace >= 1 && bytes.IsEven;
+    private static bool RisesEvenly(Series bytes) => bytes.LastPace >= 1 && bytes.IsEven;
 }
