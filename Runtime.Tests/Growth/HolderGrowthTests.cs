@@ -6,6 +6,8 @@ using System.Threading.Channels;
 using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Recounting;
 using MemTrace.Tests.Subject;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Shop;
 
 namespace MemTrace.Tests.Growth;
@@ -231,6 +233,24 @@ public sealed class HolderGrowthTests : MeasuringTest
         );
 
         Assert.Equal("Broker.InFlight", Assert.Single(growth.Holders).Name);
+    }
+
+    [Fact]
+    public void ServicesThatOnlyADoubleKeeps_DoNotGrow()
+    {
+        var store = new FakeStore();
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                ServiceProvider services = new ServiceCollection().AddLogging().BuildServiceProvider();
+                services.GetRequiredService<ILoggerFactory>();
+                store.Subscribers.Add(services);
+            },
+            new Broker(store)
+        );
+
+        Assert.Null(growth.Failure());
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
@@ -71,6 +72,17 @@ public sealed class FieldGaugeTests : MeasuringTest
         _broker.Poison(new byte[30_000]);
 
         Assert.StartsWith("30,000 bytes are not counted.", MessageOf(Root.Recount(_broker).ThrowIfUncounted));
+    }
+
+    [Fact]
+    public void FieldThatTurnsOverDuringTheRecount_StaysCovered()
+    {
+        Gauge("Broker.Retained", Size);
+
+        // A recount calls this function before and after it has listed the field's buffers.
+        Root.Watch(this, _ => (_broker.Retained[0] = new byte[Size]).Length.ToString(CultureInfo.InvariantCulture));
+
+        Root.Recount(_broker).ThrowIfUncounted(0);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace MemTrace;
 public sealed partial class MemoryTrace
 {
     /// <summary>Runs the work 128 times on this thread, and finds the holders and counts that rise with each run.</summary>
-    /// <remarks>It pauses a few times, for a second in all if something seems to grow. An exception of the work ends it.</remarks>
+    /// <remarks>It pauses briefly a few times, and for a second if something seems to grow. An exception of the work ends it.</remarks>
     /// <param name="work">One run. It should leave the program as it has found it.</param>
     /// <param name="roots">As for <see cref="Recount"/>.</param>
     /// <returns>The result. Call its <see cref="MemoryGrowth.ThrowIfGrowing"/>.</returns>

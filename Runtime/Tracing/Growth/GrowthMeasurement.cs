@@ -55,9 +55,10 @@ internal sealed class GrowthMeasurement
         foreach (int stop in _rows.Runs.Union(_countStops).Order())
         {
             for (; done < stop; done++)
-                await (work() ?? throw new InvalidOperationException("The work has returned no task.")).ConfigureAwait(
-                    true
-                );
+            {
+                Task run = work() ?? throw new InvalidOperationException("The work has returned no task.");
+                await run.ConfigureAwait(true);
+            }
 
             // Only the last stop can end in a failure, so only that is worth a long wait.
             await pause(done == _runs && MayFail() ? s_lastPause : s_briefPause).ConfigureAwait(true);

@@ -20,10 +20,11 @@ internal sealed record ExactRecount(
         samplers?.Measure(isExact: true);
         var walker = new HeapWalker(node.EnsureTree().WalkOptions);
         var gauges = new RecountedGauges(node, walker);
+        HashSet<object> gauged = gauges.CollectFieldBuffers();
         var walk = new RootWalk(walker, Array.ConvertAll(roots, StaticRoot.Resolve))
         {
-            Covered = new(FindWatchedBuffers(node), FindBuffersOfDefault(node), gauges.CollectFieldBuffers()),
-            Sought = gauges.Owners,
+            Covered = new(FindWatchedBuffers(node), FindBuffersOfDefault(node), gauged),
+            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
             TakesCensus = takesCensus,
         };
         HeldMemory held = walk.Run()!;
@@ -31,16 +32,8 @@ internal sealed record ExactRecount(
 
         // The watches have left the other side of the comparison with their buffers.
         var counted = TraceCount.Read(node, samplers?.Watches.SumBytes(node) ?? 0, gauges.Bytes);
-        return new(
-            held,
-            counted with
-            {
-                CoveringBytes = counted.UnmeasuredBytes,
-            },
-            gauges.Judge(reached),
-            gauges.FindOwn(reached),
-            walk.Census
-        );
+        counted = counted with { CoveringBytes = counted.UnmeasuredBytes };
+        return new(held, counted, gauges.Judge(reached), gauges.FindOwn(reached), walk.Census);
     }
 
     private static HashSet<object> FindWatchedBuffers(MemoryTrace node) =>

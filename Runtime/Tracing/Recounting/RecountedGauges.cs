@@ -28,7 +28,7 @@ internal sealed class RecountedGauges
         new(_all.SelectMany(gauge => gauge.Buffers, (_, buffer) => buffer.Value), ReferenceEqualityComparer.Instance);
 
     /// <summary>The gauges that belong to no other test.</summary>
-    /// <param name="reached">The owners that are roots, or that the roots hold.</param>
+    /// <param name="reached">The roots, and the owners and field buffers that they hold.</param>
     public Registration<long>[] FindOwn(HashSet<object> reached) =>
         Array.ConvertAll(WithoutForeign(reached), gauge => gauge.Registration);
 
@@ -41,6 +41,11 @@ internal sealed class RecountedGauges
         return new(
             Sum(own, gauge => gauge.Bytes - gauge.BytesForField),
             SumFieldCover(own),
+            ofRoots
+                .SelectMany(gauge => gauge.Buffers)
+                .Where(one => !reached.Contains(one.Value))
+                .DistinctBy(one => one.Value, ReferenceEqualityComparer.Instance)
+                .Sum(one => one.Bytes),
             largest is null ? null : (largest.Node.Path, largest.Bytes),
             [
                 .. ofRoots
