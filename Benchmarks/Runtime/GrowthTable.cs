@@ -58,7 +58,7 @@ internal static class GrowthTable
             throw new InvalidOperationException($"A fault was missed. {growth}");
     }
 
-    // A web host has about as many types and objects.
+    // A small heap with many types costs most, as the services of a web host do.
     private static object[] NewListsOfManyTypes(int objects)
     {
         Type[] elements = [.. Enumerable.Range(1, 30).Select(rank => typeof(int).MakeArrayType(rank))];

@@ -194,9 +194,8 @@ public sealed class HolderGrowthTests : MeasuringTest
         var history = new RowHistory(runs);
         foreach (int count in runs)
         {
-            var row = new RecountedHolder(count < 100 ? "libraries" : "MemoryCache", count * 10_000, default, []);
-            CensusEntry entry = new("MemoryCache", IsService: true, typeof(byte[]), count, row.Bytes);
-            history.Add(new(new HeldMemory(1, [row]), default, GaugeFindings.None, [], [entry]));
+            CensusEntry entry = new("MemoryCache", IsService: true, typeof(byte[]), count, count * 10_000);
+            history.Add(new(new HeldMemory(1, []), default, GaugeFindings.None, [], [entry]));
         }
 
         Assert.Equal(

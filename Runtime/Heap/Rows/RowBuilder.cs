@@ -4,7 +4,7 @@ namespace MemTrace;
 internal static class RowBuilder
 {
     // A host has hundreds of small services.
-    private const long SmallestServiceRow = 1_000_000;
+    public const long SmallestServiceRow = 1_000_000;
     private const int TypesInARow = 3;
 
     private static readonly Label s_unnamed = new(HolderNames.Libraries, NamedBy.Nothing, HasBuffers: true);

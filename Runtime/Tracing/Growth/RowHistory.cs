@@ -55,10 +55,17 @@ internal sealed class RowHistory(int[] runs)
     // A service gets a row of its own when it has grown enough. The last recount names it in all of them.
     private IReadOnlyCollection<TypeHistory> CollectByRow()
     {
-        HashSet<string> rows = [.. Last.Held.Holders.Select(row => row.Name)];
+        HashSet<string> large =
+        [
+            .. from entry in Last.Census
+            where entry.IsService
+            group entry.Bytes by entry.Row into row
+            where row.Sum() >= RowBuilder.SmallestServiceRow
+            select row.Key,
+        ];
         return Collect(census =>
             census.Select(entry =>
-                entry.IsService && !rows.Contains(entry.Row) ? entry with { Row = HolderNames.Libraries } : entry
+                entry.IsService && !large.Contains(entry.Row) ? entry with { Row = HolderNames.Libraries } : entry
             )
         );
     }

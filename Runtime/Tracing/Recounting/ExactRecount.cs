@@ -5,7 +5,7 @@ namespace MemTrace;
 /// <param name="Counted">What the node counts. Its gauges are not among the covering bytes.</param>
 /// <param name="Gauges">What those cover.</param>
 /// <param name="OwnGauges">The gauges that belong to no other test.</param>
-/// <param name="Census">The objects by row and type, if that was asked for.</param>
+/// <param name="Census">The objects by row and type, if that was asked for. The result then has no rows.</param>
 internal sealed record ExactRecount(
     HeldMemory Held,
     TraceCount Counted,

@@ -18,7 +18,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
     public HashSet<object> Reached { get; private set; } = [];
 
-    /// <summary>Whether to fill <see cref="Census"/>.</summary>
+    /// <summary>Whether to fill <see cref="Census"/>, in place of the rows of the result.</summary>
     public bool TakesCensus { get; init; }
 
     /// <inheritdoc cref="RowBuilder.TakeCensus"/>
@@ -52,7 +52,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
         HeldMemory held = start with
         {
-            Holders = RowBuilder.Build(survey.Regions.All, pass.MemoryCaches.Regions),
+            Holders = TakesCensus ? [] : RowBuilder.Build(survey.Regions.All, pass.MemoryCaches.Regions),
             BytesBesideEntryCaches = besideEntryCaches,
             UnreportedCopies = pass.UnreportedCopies,
             SkippedObjects = walk.SkippedObjects,
