@@ -9,7 +9,10 @@ namespace Microsoft.AspNetCore.Builder;
 public static class MemTraceEndpointRouteBuilderExtensions
 {
     /// <summary>Serves the read-only memory page at the pattern, and its data at <c>{pattern}/json</c>.</summary>
-    /// <remarks>The data includes node names and source file paths. Protect it with <c>RequireAuthorization()</c>.</remarks>
+    /// <remarks>
+    /// The data includes node names and source file paths. So only local callers get it, unless the endpoints have
+    /// <c>RequireAuthorization()</c>, <c>AllowAnonymous()</c> or a fallback policy.
+    /// </remarks>
     /// <returns>A builder whose conventions apply to both endpoints.</returns>
     /// <exception cref="ArgumentNullException">An argument is null.</exception>
     /// <exception cref="InvalidOperationException"><c>AddMemTrace</c> was not called.</exception>
@@ -24,9 +27,10 @@ public static class MemTraceEndpointRouteBuilderExtensions
             ?? throw new InvalidOperationException("Call 'services.AddMemTrace()' before 'MapMemTrace'.");
         history.Enable();
 
-        RouteGroupBuilder group = endpoints.MapGroup(pattern);
-        group.MapGet("", PageEndpoint.HandleAsync);
-        group.MapGet("json", ActivatorUtilities.CreateInstance<JsonEndpoint>(endpoints.ServiceProvider).HandleAsync);
+        JsonEndpoint json = ActivatorUtilities.CreateInstance<JsonEndpoint>(endpoints.ServiceProvider);
+        RouteGroupBuilder group = endpoints.MapGroup(pattern).WithMetadata(new PageAccess());
+        group.MapGet("", PageAccess.Protect(PageEndpoint.HandleAsync));
+        group.MapGet("json", PageAccess.Protect(json.HandleAsync));
         return group;
     }
 }

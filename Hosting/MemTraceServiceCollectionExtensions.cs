@@ -12,7 +12,8 @@ public static class MemTraceServiceCollectionExtensions
 {
     /// <summary>
     /// Adds the root <see cref="MemoryTrace"/> and its <see cref="MemoryPressure"/> as singletons, with periodic pressure
-    /// checks, logging, metrics and the health check <c>memtrace</c>. A second call only adds its options.
+    /// checks, logging, metrics and the health check <c>memtrace</c>. It guards the heap and the container with no option.
+    /// A second call only adds its options.
     /// </summary>
     /// <param name="services">The host's services.</param>
     /// <param name="configure">Changes the options after they are read from the configuration section <c>MemTrace</c>.</param>
@@ -35,7 +36,7 @@ public static class MemTraceServiceCollectionExtensions
             services.AddLogging().AddMetrics();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
             services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>().AddSingleton<IncompleteMonitor>();
-            services.AddSingleton<UnseenHeapMonitor>();
+            services.AddSingleton<UnseenHeapMonitor>().AddSingleton<RefusalMonitor>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);
@@ -49,7 +50,7 @@ public static class MemTraceServiceCollectionExtensions
     /// <summary>
     /// Counts the application's <see cref="IMemoryCache"/> in the trace, keeps it within the trace's limits, and compacts it
     /// under pressure. It calls <see cref="AddMemTrace"/>, and may come before or after <c>AddMemoryCache</c>.
-    /// Call it after <c>AddHybridCache</c>. If a later registration replaces the cache, the start of the host throws.
+    /// The start of the host throws if a later registration replaces the cache, or a later <c>AddHybridCache</c> would get a second level in memory.
     /// </summary>
     /// <param name="services">The host's services.</param>
     /// <param name="configure">Names the cache's node, and gives sizes to your own types.</param>
@@ -73,7 +74,6 @@ public static class MemTraceServiceCollectionExtensions
         services.AddMemTrace().RemoveAll<IMemoryCache>().AddSingleton<IMemoryCache, TracedMemoryCache>();
         services.TryAddSingleton(_ => new MemoryCacheRegistration(services));
         services.TryAddSingleton(new CachePlatform(RuntimeFeature.IsDynamicCodeSupported));
-        services.TryAddSingleton<EarlyChecks>();
         HybridCacheSetup.Adapt(services);
         services.AddHostedService<MemoryCacheStartCheck>();
         services

@@ -8,7 +8,7 @@ internal sealed class EntryWriter(
     EntryStore store,
     EntrySizer sizer,
     EntryCharger charger,
-    EarlyChecks checks
+    MemoryPressure pressure
 )
 {
     /// <summary>Sets an entry. One without room is removed at once, so the old value is gone and its callbacks run.</summary>
@@ -58,6 +58,9 @@ internal sealed class EntryWriter(
     {
         charger.CatchUp(writes: 1);
         charger.ChargeNew(traced, declaration);
-        checks.NoteGrowth(cache.Ledger.GrownBytes);
+
+        // A writer can fill the heap between two checks, and need not be a request.
+        if (traced.Entry is not null && !traced.IsPinned && pressure.MustReject(0))
+            charger.Drop(traced, EvictionReason.Capacity);
     }
 }

@@ -4,19 +4,20 @@ using Microsoft.Extensions.Hosting;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Checks what was registered after the traced cache. It stops the start of a host in which that cache is replaced.</summary>
-internal sealed class MemoryCacheStartCheck(
-    IServiceScopeFactory scopes,
-    MemoryCacheRegistration registration,
-    GuardedLogger logger
-) : IHostedService
+/// <summary>Stops the start of a host whose later registrations replace the traced cache, or would serve expired values beside it.</summary>
+internal sealed class MemoryCacheStartCheck(IServiceScopeFactory scopes, MemoryCacheRegistration registration) : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
         using IServiceScope scope = scopes.CreateScope();
         IMemoryCache? cache = scope.ServiceProvider.GetService<IMemoryCache>();
         if (HybridCacheSetup.HasUnwantedSecondLevel(registration.Services, scope.ServiceProvider))
-            logger.HybridCacheHasSecondLevel();
+        {
+            throw new InvalidOperationException(
+                "Call AddTracedMemoryCache after AddHybridCache. In this order, HybridCache would use the cache of "
+                    + "AddDistributedMemoryCache as a second level, keep each value twice, and serve it after its local expiry."
+            );
+        }
 
         // A test of the type would reject a decorator, which creates the traced cache and uses it.
         if (registration.Cache is not null)

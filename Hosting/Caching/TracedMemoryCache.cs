@@ -26,7 +26,6 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         IOptions<TracedMemoryCacheOptions> tracing,
         ILoggerFactory loggers,
         IServiceProvider services,
-        EarlyChecks checks,
         MemoryTrace root,
         MemoryPressure pressure,
         MemoryCacheRegistration registration,
@@ -45,7 +44,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         var singletons = new Singletons(services, registration, shapes);
         var sizer = new EntrySizer(shapes, singletons, tracing.Value.SizeOf, Trace, logger);
         _charger = new EntryCharger(Trace, Ledger, _store, sizer, shapes, logger);
-        Writer = new EntryWriter(this, _store, sizer, _charger, checks);
+        Writer = new EntryWriter(this, _store, sizer, _charger, pressure);
         registration.Cache = this;
         pressure.Register(this);
     }

@@ -150,15 +150,7 @@ internal static partial class Log
     )]
     public static partial void SharedObjectNotCounted(this ILogger logger, Type type, long bytes);
 
-    [LoggerMessage(
-        15,
-        LogLevel.Warning,
-        "HybridCache uses the cache of AddDistributedMemoryCache as a second level, because IMemoryCache is traced. "
-            + "It keeps each value twice, and can serve it after its local expiry. Call AddTracedMemoryCache after AddHybridCache."
-    )]
-    public static partial void HybridCacheHasSecondLevel(this ILogger logger);
-
-    // Release 0.5.0 used the id 16.
+    // Earlier releases used the ids 15 and 16.
     [LoggerMessage(
         17,
         LogLevel.Warning,
@@ -206,4 +198,21 @@ internal static partial class Log
             + "with WatchAll(typeof(…)). This is logged once."
     )]
     public static partial void HeapUnseen(this ILogger logger, long outsideBytes, long liveBytes);
+
+    [LoggerMessage(23, LogLevel.Warning, "Requests or cache entries are refused, because a limit on memory lacks room.")]
+    public static partial void RefusalsBegan(this ILogger logger);
+
+    [LoggerMessage(
+        24,
+        LogLevel.Warning,
+        "The largest holders are {Holders}. All services hold {HeldBytes} bytes. "
+            + "To see the rest of the heap, such as static fields, run 'memtrace measure'."
+    )]
+    public static partial void LargestHolders(this ILogger logger, string holders, long heldBytes);
+
+    [LoggerMessage(25, LogLevel.Warning, "The largest holders are unknown. {Reason} Run 'memtrace measure' to see them.")]
+    public static partial void HoldersUnknown(this ILogger logger, string reason);
+
+    [LoggerMessage(26, LogLevel.Information, "Memory has room again, and nothing is refused. Refusals: {Refusals}.")]
+    public static partial void RefusalsEnded(this ILogger logger, long refusals);
 }

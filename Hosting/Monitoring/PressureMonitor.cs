@@ -8,21 +8,21 @@ internal sealed class PressureMonitor
 {
     private readonly ILogger _logger;
     private volatile Exception? _failure;
-    private bool _isChecking;
 
     public PressureMonitor(
         MemoryTrace trace,
         IOptions<MemTraceOptions> accessor,
         HostLimits limits,
         GuardedLogger logger,
-        IMemoryUsageSource? source = null
+        IMemoryUsageSource? source = null,
+        CgroupMemoryUsage? container = null
     )
     {
         MemTraceOptions options = accessor.Value;
         _logger = logger;
         SourceName = source is null ? limits.Source.ToString() : "Custom";
         bool isRootTheSource = source is null && limits.Source == UsageSource.Trace;
-        Source = source ??= limits.Source switch
+        source ??= limits.Source switch
         {
             UsageSource.GarbageCollector => new GarbageCollectorMemoryUsage(),
             UsageSource.Process => new ProcessMemoryUsage(),
@@ -35,6 +35,7 @@ internal sealed class PressureMonitor
             {
                 LimitBytes = isRootTheSource ? null : limits.SourceBytes,
                 Trace = isRootTheSource ? null : trace,
+                Container = container ?? new CgroupMemoryUsage(),
                 HighMark = options.HighMark,
                 NearHighMark = options.NearHighMark,
                 LowMark = options.LowMark,
@@ -46,47 +47,14 @@ internal sealed class PressureMonitor
 
     public MemoryPressure Pressure { get; }
 
-    public IMemoryUsageSource Source { get; }
-
     /// <summary>The name of a <see cref="UsageSource"/>, or <c>Custom</c>.</summary>
     public string SourceName { get; }
 
     /// <summary>Why the last check failed, or null.</summary>
     public Exception? Failure => _failure;
 
-    /// <summary>Runs a check, unless one is running.</summary>
+    /// <summary>Not thread-safe.</summary>
     public void Check()
-    {
-        if (!Interlocked.Exchange(ref _isChecking, true))
-            RunClaimedCheck();
-    }
-
-    /// <summary>Starts a check, unless one is running, and waits for its end. It works while the thread pool is busy.</summary>
-    public void CheckInBackground(TimeSpan maxWait)
-    {
-        if (!Interlocked.Exchange(ref _isChecking, true))
-        {
-            try
-            {
-                using AsyncFlowControl detached = ExecutionContext.SuppressFlow();
-                _ = Task.Factory.StartNew(
-                    RunClaimedCheck,
-                    default,
-                    TaskCreationOptions.LongRunning,
-                    TaskScheduler.Default
-                );
-            }
-            catch
-            {
-                Volatile.Write(ref _isChecking, false);
-                throw;
-            }
-        }
-
-        SpinWait.SpinUntil(() => !Volatile.Read(ref _isChecking), maxWait);
-    }
-
-    private void RunClaimedCheck()
     {
         try
         {
@@ -99,10 +67,6 @@ internal sealed class PressureMonitor
             if (_failure is null)
                 _logger.CheckFailed(exception);
             _failure = exception;
-        }
-        finally
-        {
-            Volatile.Write(ref _isChecking, false);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Net.Http.Headers;
 
 namespace MemTrace.Hosting;
 
@@ -18,7 +19,7 @@ internal static class PageEndpoint
     public static Task HandleAsync(HttpContext context)
     {
         context.Response.ContentType = "text/html; charset=utf-8";
-        context.Response.Headers.ContentSecurityPolicy = s_policy;
+        context.Response.Headers.Append(HeaderNames.ContentSecurityPolicy, s_policy);
         return context.Response.WriteAsync(s_html, context.RequestAborted);
     }
 

@@ -278,18 +278,18 @@ function showFigures(report, hasRequests) {
     const lookups = trace.hits + trace.misses;
     const measured = sources[source];
     const [deciding] = measures;
+    const heap = measures.find(({ kind }) => kind === "Heap");
     const figures = [
         figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
         measured !== undefined && figure(measured, size(usedBytes), of(limitBytes)),
-        figure("Managed heap", size(heapBytes), "with garbage"),
+        figure("Managed heap", size(heapBytes), `${heap ? `${of(heap.limitBytes)}, ` : ""}with garbage`),
         ...(report.recount ? recountFigures(report.recount) : []),
-        (limitBytes !== null || traceLimitBytes !== null || level !== "Normal") &&
-            figure(
-                "Pressure",
-                level === "NearHigh" ? "Near high" : level,
-                deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
-                level,
-            ),
+        figure(
+            "Pressure",
+            level === "NearHigh" ? "Near high" : level,
+            deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
+            level,
+        ),
         hasRequests &&
             figure(
                 "Waiting requests",

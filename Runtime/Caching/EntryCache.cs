@@ -378,9 +378,6 @@ public sealed class EntryCache : IDisposable
     /// <summary>How many times the cache was appended to, copied from or looked up: one that stands still is idle.</summary>
     internal int Uses => _ledger.Uses;
 
-    /// <summary>What the cache and its copies charged after its last finished call, in bytes.</summary>
-    internal long SettledBytes => _ledger.SettledBytes;
-
     internal CopyLedger Ledger => _ledger;
 
     internal bool IsDisposed

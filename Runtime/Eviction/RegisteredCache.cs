@@ -44,8 +44,7 @@ internal abstract class RegisteredCache(object key, MemoryTrace node, PressureEv
         ];
 
     /// <summary>Called at the start of every check. It may run user code.</summary>
-    /// <returns>The bytes that the cache is known to hold.</returns>
-    public abstract long BeginCheck();
+    public abstract void BeginCheck();
 
     /// <summary>About how many bytes an eviction could free. It may run user code.</summary>
     public abstract long EstimateEvictable();

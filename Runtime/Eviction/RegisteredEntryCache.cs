@@ -9,12 +9,11 @@ internal sealed class RegisteredEntryCache(EntryCache cache, PressureEvents even
 
     public override long IdleChecks => cache.Uses == _usesAtLastCheck ? _idleChecks : 0;
 
-    public override long BeginCheck()
+    public override void BeginCheck()
     {
         int uses = cache.Uses;
         _idleChecks = uses == _usesAtLastCheck ? _idleChecks + 1 : 0;
         _usesAtLastCheck = uses;
-        return cache.SettledBytes;
     }
 
     public override long EstimateEvictable() => cache.EvictableBytes;

@@ -12,11 +12,13 @@ internal sealed class RegisteredUserCache(IEvictable cache, MemoryTrace node, Pr
 
     public override bool HasFailed => _isFaulty || Volatile.Read(ref _brokenOffer) != 0;
 
-    public override long BeginCheck()
+    public override void BeginCheck()
     {
         _isFaulty = false;
         Volatile.Write(ref _brokenOffer, 0);
-        return EstimateEvictable();
+
+        // A cache that fails is reported before anything depends on it.
+        EstimateEvictable();
     }
 
     public override long EstimateEvictable()

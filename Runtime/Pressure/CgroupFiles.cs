@@ -48,6 +48,13 @@ internal sealed class CgroupFiles(string[] groups, bool isVersion1)
         return new MemoryUsage(used, limit);
     }
 
+    /// <summary>As <see cref="Read"/>, without the clean page cache that is in use. A program that reads files fills any limit with that.</summary>
+    public MemoryUsage ReadUnreclaimable()
+    {
+        MemoryUsage usage = Read();
+        return usage with { UsedBytes = Math.Max(0, usage.UsedBytes - ReadCleanActiveCache(groups[0])) };
+    }
+
     /// <summary>The lowest limit at which the kernel ends a process. It does not depend on any usage.</summary>
     public long ReadHardLimit() =>
         Math.Min(ReadHierarchicalLimit(), groups.Min(group => ReadLimit(group, HardLimitFile)));

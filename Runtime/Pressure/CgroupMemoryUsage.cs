@@ -43,6 +43,22 @@ public sealed class CgroupMemoryUsage : IMemoryUsageSource
     /// <inheritdoc cref="CgroupFiles.ReadHardLimit"/>
     internal long ReadHardLimit() => (_files ??= FindFiles()).ReadHardLimit();
 
+    /// <inheritdoc cref="CgroupFiles.ReadUnreclaimable"/>
+    internal MemoryUsage ReadUnreclaimable() => (_files ??= FindFiles()).ReadUnreclaimable();
+
+    /// <summary>As <see cref="ReadUnreclaimable"/>, or null if there is no group, no limit, or no way to read it.</summary>
+    internal MemoryUsage? ReadIfLimited()
+    {
+        try
+        {
+            return ReadUnreclaimable() is { LimitBytes: < long.MaxValue } usage ? usage : null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or FormatException)
+        {
+            return null;
+        }
+    }
+
     private CgroupFiles FindFiles() =>
         (_processDirectory is not null && CgroupLocation.Find(_processDirectory) is { } own ? CgroupFiles.In(own) : null)
         ?? CgroupFiles.In(_directory)

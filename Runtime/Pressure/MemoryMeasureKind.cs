@@ -6,7 +6,7 @@ public enum MemoryMeasureKind
     /// <summary>A trace, against its limit or a budget.</summary>
     Trace,
 
-    /// <summary>The managed heap, with its garbage.</summary>
+    /// <summary>The managed heap, as the last garbage collection has left it.</summary>
     Heap,
 
     /// <summary>The working set.</summary>

@@ -12,6 +12,9 @@ public sealed class MemoryPressureOptions
     /// </summary>
     public MemoryTrace? Trace { get; init; }
 
+    /// <summary>A control group that is kept under its limit too, if it has one when the guard is made. Null for none.</summary>
+    public CgroupMemoryUsage? Container { get; init; }
+
     /// <summary>Eviction begins when usage reaches this fraction of the limit.</summary>
     public double HighMark { get; init; } = 0.9;
 
@@ -25,9 +28,9 @@ public sealed class MemoryPressureOptions
     public double LowMark { get; init; } = 0.7;
 
     /// <summary>
-    /// Whether a check may start a full garbage collection when usage stays high and the source shows freed bytes only after one. Without
-    /// it, a process that rejects all writes may never allocate enough to collect, and rejects for ever. It also lets a check collect
-    /// before it evicts, so that caches are not evicted for garbage, nor for the gauges and watched fields of dead owners. The default is true.
+    /// Whether a check, or a request that lacks room, may start a garbage collection. Nothing is then refused or evicted for garbage, nor
+    /// for the gauges and watched fields of dead owners. Without it, a process that rejects all writes may never allocate enough to
+    /// collect, and rejects for ever. No collection starts inside a no-GC region. The default is true.
     /// </summary>
     public bool RequestsCollections { get; init; } = true;
 

@@ -45,18 +45,14 @@ internal sealed class RegisteredCaches(PressureEvents events)
     }
 
     /// <summary>Called at the start of every check.</summary>
-    /// <returns>The bytes that the caches are known to hold.</returns>
-    public long BeginCheck()
+    public void BeginCheck()
     {
-        long bytes = 0;
         foreach (RegisteredCache cache in All())
         {
-            bytes = Saturating.Add(bytes, cache.BeginCheck());
+            cache.BeginCheck();
             foreach (Quota quota in cache.Node.Own.Quotas)
                 quota.Caches?.ForgetOrder();
         }
-
-        return bytes;
     }
 
     /// <summary>The trees that the caches are in. The array must not be changed.</summary>
@@ -81,21 +77,41 @@ internal sealed class RegisteredCaches(PressureEvents events)
         }
     }
 
-    /// <summary>Idle caches whole, then the older half of each cache in use, and then the rest of each.</summary>
-    /// <param name="node">Only caches at or below it are included. Null includes all.</param>
-    public IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> EvictionOrder(MemoryTrace? node)
+    /// <summary>About how many bytes <see cref="Evict"/> could free. It may run user code.</summary>
+    public long EstimateEvictable(MemoryTrace? node) =>
+        Below(node).Aggregate(0L, static (sum, cache) => Saturating.Add(sum, cache.EstimateEvictable()));
+
+    /// <summary>Evicts until so many bytes are freed, or nothing is left. It may run user code.</summary>
+    /// <param name="wantedBytes">The bytes to free.</param>
+    /// <param name="node">Only caches at or below it are evicted. Null includes all.</param>
+    /// <param name="cause">What the evictions are counted as.</param>
+    /// <returns>The bytes that were freed.</returns>
+    public long Evict(long wantedBytes, MemoryTrace? node, EvictionCause cause)
+    {
+        long freed = 0;
+        foreach ((RegisteredCache cache, EvictionScope scope) in EvictionOrder(node))
+        {
+            if (freed >= wantedBytes)
+                break;
+            freed = Saturating.Add(freed, cache.Evict(scope, wantedBytes - freed, cause));
+        }
+
+        return freed;
+    }
+
+    // Idle caches whole, then the older half of each cache in use, and then the rest of each.
+    private IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> EvictionOrder(MemoryTrace? node)
     {
         List<(RegisteredCache Cache, EvictionScope Scope)> first = RegisteredCache
-            .InEvictionOrder(
-                All()
-                    .Where(cache => node?.Contains(cache.Node) ?? true)
-                    .Select(cache => (cache, cache.EstimateEvictable()))
-            )
+            .InEvictionOrder(Below(node).Select(cache => (cache, cache.EstimateEvictable())))
             .ConvertAll(cache => (cache, cache.FirstScope));
         return first.Concat(
             first.Where(one => one.Scope == EvictionScope.Half).Select(one => (one.Cache, EvictionScope.All))
         );
     }
+
+    private IEnumerable<RegisteredCache> Below(MemoryTrace? node) =>
+        All().Where(cache => node?.Contains(cache.Node) ?? true);
 
     private RegisteredCache[] All()
     {

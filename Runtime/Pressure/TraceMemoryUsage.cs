@@ -34,4 +34,6 @@ public sealed class TraceMemoryUsage : IMemoryUsageSource
     public MemoryUsage Read() => new(_trace.LimitedBytes, _budgetBytes ?? _trace.LimitBytes ?? long.MaxValue);
 
     internal MemoryTrace Trace => _trace;
+
+    internal long? BudgetBytes => _budgetBytes;
 }

@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace MemTrace;
 
 /// <summary>What all nodes of one tree share. Thread-safe.</summary>
@@ -8,6 +10,8 @@ internal sealed class TreeState
     private readonly Lock _lock = new();
 
     private volatile TreeSamplers? _samplers;
+
+    private WeakReference<ReservationRoom>? _reservationRoom;
 
     // The metrics of the default root, and how many were created for this root, with those.
     private volatile MemoryTraceMetrics? _offeredMetrics;
@@ -38,6 +42,17 @@ internal sealed class TreeState
 
     /// <summary>Whether the tree has had a pool or a watched field whose bytes do not count toward limits.</summary>
     public bool HasExemptBytes { get; set; }
+
+    /// <summary>Whether a <see cref="MemoryPressure"/> has had a budget for one of its nodes.</summary>
+    public bool HasBudget { get; set; }
+
+    /// <summary>Null unless a <see cref="MemoryPressure"/> that is alive guards the tree.</summary>
+    [DisallowNull]
+    public ReservationRoom? ReservationRoom
+    {
+        get => _reservationRoom is { } weak && weak.TryGetTarget(out ReservationRoom? room) ? room : null;
+        set => _reservationRoom = new(value);
+    }
 
     /// <summary>Held while a node's counts move to its parent. It is taken before any gate.</summary>
     public Lock Removal { get; } = new();

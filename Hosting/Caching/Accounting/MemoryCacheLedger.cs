@@ -17,16 +17,12 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
     private readonly EvictionOrder _order = new(new EntryTable());
     private readonly CostTotals _all = new(isOfPinned: false);
     private readonly CostTotals _pinned = new(isOfPinned: true);
-    private long _grownBytes;
     private bool _isClosed;
 
     // The room of replaced entries, kept for new ones while writes are under way. It is not given to the writer that has
     // freed it, because a rival's value may be the one that stays. It is evictable, so a slow writer holds up no request.
     private long _spareBytes;
     private int _writers;
-
-    /// <summary>The sum of all new room that charges have taken. Releases do not lower it.</summary>
-    public long GrownBytes => Volatile.Read(ref _grownBytes);
 
     public void BeginWrite() => Interlocked.Increment(ref _writers);
 
@@ -176,7 +172,6 @@ internal sealed class MemoryCacheLedger(MemoryTrace trace)
             }
 
             paid -= price;
-            _grownBytes += Math.Max(0, price - reused);
             NoteCharged(entry, cost);
             return 0;
         }

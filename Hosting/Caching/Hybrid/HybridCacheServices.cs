@@ -6,7 +6,8 @@ namespace MemTrace.Hosting;
 /// <summary>The host's services without a <see cref="MemoryDistributedCache"/>. <see cref="HybridCacheSetup"/> says why.</summary>
 internal sealed class HybridCacheServices(IServiceProvider services) : IKeyedServiceProvider
 {
-    public static bool IsHidden(object? service) => service?.GetType() == typeof(MemoryDistributedCache);
+    /// <summary>Whether it was asked for such a cache.</summary>
+    public bool HasHidden { get; private set; }
 
     public object? GetService(Type serviceType) =>
         serviceType == typeof(IServiceProvider) ? this : UnlessHidden(services.GetService(serviceType));
@@ -18,5 +19,12 @@ internal sealed class HybridCacheServices(IServiceProvider services) : IKeyedSer
     public object GetRequiredKeyedService(Type serviceType, object? serviceKey) =>
         UnlessHidden(services.GetRequiredKeyedService(serviceType, serviceKey))!;
 
-    private static object? UnlessHidden(object? service) => IsHidden(service) ? null : service;
+    private object? UnlessHidden(object? service)
+    {
+        if (service?.GetType() != typeof(MemoryDistributedCache))
+            return service;
+
+        HasHidden = true;
+        return null;
+    }
 }

@@ -31,7 +31,15 @@ internal static class HybridCacheSetup
 
     /// <summary>Whether a hybrid cache was registered too late for <see cref="Adapt"/>, and has a second level because of that.</summary>
     public static bool HasUnwantedSecondLevel(IEnumerable<ServiceDescriptor> services, IServiceProvider provider) =>
-        services.Any(NeedsAdapting) && HybridCacheServices.IsHidden(provider.GetService<IDistributedCache>());
+        services.Where(NeedsAdapting).Any(service => AsksForHiddenCache(service, provider));
+
+    // Only the cache knows which service is its second level. This instance is not used.
+    private static bool AsksForHiddenCache(ServiceDescriptor service, IServiceProvider provider)
+    {
+        var services = new HybridCacheServices(provider);
+        Create(service, services, service.ServiceKey);
+        return services.HasHidden;
+    }
 
     private static bool NeedsAdapting(ServiceDescriptor service) =>
         service.ServiceType == typeof(HybridCache) && CreatorOf(service)?.Assembly.GetName().Name == Library;

@@ -86,9 +86,6 @@ internal sealed class CopyLedger
         }
     }
 
-    /// <summary>Like <see cref="ChargedBytes"/>, as of the last finished call. May be read outside of the gate.</summary>
-    public long SettledBytes => _charges.TotalBytes;
-
     public void EnterGate() => _gate.Enter();
 
     public void ExitGate()

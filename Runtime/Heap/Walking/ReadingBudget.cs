@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>The memory that one reading may cost: a tenth of the live heap, and 16 MB. Only the reading's thread may use it.</summary>
+/// <summary>The memory that one reading may cost: a tenth of the live heap and 16 MB, or half of the room that is left. Only the reading's thread may use it.</summary>
 /// <remarks>
 /// A reading costs what it allocates, and what it keeps alive after the program has dropped it. Its marks keep nothing. Its
 /// stack and the values of its fields do, and no walk can see whether the program still has those. But such objects survive
@@ -14,6 +14,7 @@ internal sealed class ReadingBudget
 
     private readonly long _liveBytes;
     private readonly long _lastReadBytes;
+    private readonly long _halfOfRoom;
     private readonly long _allocatedAtStart = GC.GetAllocatedBytesForCurrentThread();
     private long _excusedBytes;
 
@@ -23,11 +24,12 @@ internal sealed class ReadingBudget
     private int _collections = GC.CollectionCount(0);
 
     /// <param name="lastReadBytes">What the last reading has found. This one may hold as much before it has seen it.</param>
-    public ReadingBudget(long lastReadBytes)
+    /// <param name="roomBytes">The memory that the process has left.</param>
+    public ReadingBudget(long lastReadBytes, long roomBytes)
     {
         GCMemoryInfo last = GC.GetGCMemoryInfo();
         _baseBytes = HeapUsage.ReadBytes(last);
-        _lastReadBytes = lastReadBytes;
+        (_lastReadBytes, _halfOfRoom) = (lastReadBytes, roomBytes / 2);
 
         // Only a full collection tells the live bytes. The heap does not grow to four times those without another.
         _liveBytes = Math.Clamp(FullCollections.SurvivingBytes, HeapUsage.LeftBy(last) / 4, HeapUsage.LeftBy(last));
@@ -35,7 +37,7 @@ internal sealed class ReadingBudget
 
     /// <summary>How many objects may be marked by identity.</summary>
     public int MaxByIdentity =>
-        int.CreateSaturating((FixedBytes / 2 + _liveBytes / ShareOfHeapForMarks) / IdentityMarks.BytesPerObject);
+        int.CreateSaturating(Math.Min(FixedBytes / 2 + _liveBytes / ShareOfHeapForMarks, _halfOfRoom / 2) / IdentityMarks.BytesPerObject);
 
     /// <summary>Leaves out what was allocated to describe a type. That happens once in a process.</summary>
     public void Excuse(long allocatedBytes) => _excusedBytes += allocatedBytes;
@@ -52,6 +54,9 @@ internal sealed class ReadingBudget
 
         long allocated = GC.GetAllocatedBytesForCurrentThread() - _allocatedAtStart;
         long scratch = allocated - _excusedBytes;
+        if (scratch > _halfOfRoom)
+            return "The reading gave up, because it needed more than half of the memory that is left.";
+
         long kept = Math.Clamp(_growthBytes - allocated, 0, Math.Max(_lastReadBytes, seenBytes));
         if (scratch + kept <= FixedBytes + Math.Max(_liveBytes, seenBytes) / ShareOfHeap)
             return null;

@@ -17,8 +17,11 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
     /// <summary>The heap bytes that its walks have seen. Null until they have ended, and if one has given up.</summary>
     public long? WalkedBytes { get; set; }
 
-    /// <summary>The bytes that were still charged for owners which it has found collected.</summary>
-    public long DeadOwnerBytes { get; private set; }
+    /// <summary>Whether the heap had no garbage when it began.</summary>
+    public bool FollowsFullCollection { get; set; }
+
+    /// <summary>The heap before its walks. Null for gauges.</summary>
+    public HeapMark? Start { get; set; }
 
     /// <inheritdoc cref="Registration{TValue}.Read"/>
     public string? Call(Registration<TValue> registration, out object? owner, out TValue? value)
@@ -26,8 +29,6 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
         _isInFunction = true;
         string? failure = registration.Read(out owner, out value);
         _isInFunction = false;
-        if (owner is null)
-            DeadOwnerBytes = Saturating.Add(DeadOwnerBytes, registration.Bytes);
         return failure;
     }
 

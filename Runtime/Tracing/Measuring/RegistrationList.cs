@@ -41,17 +41,14 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
-    /// <summary>The number of the last reading that has begun.</summary>
-    public long LastBegun => Volatile.Read(ref _readings);
-
-    /// <summary>Whether watched bytes count toward limits at this node or one below. It allocates nothing.</summary>
-    public bool HasLimitingNode(MemoryTrace above)
+    /// <summary>Whether one of the <see cref="Nodes"/> matches. It allocates nothing.</summary>
+    public bool HasNode(Predicate<MemoryTrace> match)
     {
         lock (_lock)
         {
             foreach (MemoryTrace node in _nodes)
             {
-                if (node.IsLimitingWatchedBytes && above.Contains(node))
+                if (match(node))
                     return true;
             }
 

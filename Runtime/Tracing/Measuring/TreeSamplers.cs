@@ -11,13 +11,10 @@ internal sealed class TreeSamplers(MemoryTrace root, ReadingClock clock)
     /// <summary>Includes every node that has measured bytes or is incomplete.</summary>
     public IEnumerable<MemoryTrace> Nodes => Gauges.Nodes.Union(Watches.Nodes);
 
-    /// <inheritdoc cref="Sampler{TValue}.DeadOwnerBytes"/>
-    public long DeadOwnerBytes => Gauges.DeadOwnerBytes + Watches.DeadOwnerBytes;
-
-    /// <param name="isExact">Whether it is a part of a recount, and so never gives up.</param>
-    public void Measure(bool isExact = false)
+    /// <inheritdoc cref="Sampler{TValue}.Read(bool, bool)"/>
+    public void Measure(bool isExact = false, bool followsFullCollection = false)
     {
         Gauges.Read();
-        Watches.Read(isExact);
+        Watches.Read(isExact, followsFullCollection);
     }
 }

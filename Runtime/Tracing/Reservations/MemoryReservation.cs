@@ -27,7 +27,8 @@ public sealed class MemoryReservation : IDisposable
     public bool TryResize(long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        if (Claims.TryResize(Claim, bytes))
+        ObjectDisposedException.ThrowIf(!Claim.IsHeld, this);
+        if (Claims.Node.TryMakeHeapRoom(bytes - Bytes) && Claims.TryResize(Claim, bytes))
             return true;
 
         Claims.Node.Refuse(bytes - Bytes, Claim.Origin);

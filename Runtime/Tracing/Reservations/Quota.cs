@@ -59,6 +59,17 @@ internal sealed class Quota
     public long MissingBytes(long bytes) =>
         LimitBytes is { } limit ? Saturating.Add(Counter.ReadUsedBytes() - limit, bytes) : 0;
 
+    /// <summary>False if the bytes do not fit beside what the heap has kept since the last reading. It may be called under any lock but a quota's gate.</summary>
+    public bool HeapHasRoomFor(long bytes)
+    {
+        if (Node.LimitedGrowth is not { } growth || LimitBytes is not { } limit || bytes <= limit - growth.ReadUpperBound())
+            return true;
+
+        long counted = Counter.ReadUsedBytes();
+        long estimate = growth.EstimateTotal(counted);
+        return estimate == counted || bytes <= limit - estimate;
+    }
+
     public static void NoteGrant(Quota[] quotas, long bytes, bool isReservation)
     {
         foreach (Quota quota in quotas)

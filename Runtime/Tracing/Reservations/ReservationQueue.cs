@@ -204,7 +204,7 @@ internal sealed class ReservationQueue
         {
             if (RevokeExcessPromises(request))
                 continue;
-            if (request.NeedsInnerEviction())
+            if (request.NeedsInnerEviction() || !line.Quota.HeapHasRoomFor(request.Bytes))
             {
                 line.Quota.Counter.BeginWaiting();
                 return;

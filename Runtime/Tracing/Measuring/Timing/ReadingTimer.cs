@@ -135,7 +135,7 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     {
         try
         {
-            return clock.ReadHeapBytes();
+            return clock.Heap.Read().Bytes;
         }
         catch (OutOfMemoryException)
         {

@@ -12,6 +12,8 @@ internal sealed record MeasuredLimit(MemoryTrace Node, MemoryUsage Usage, long M
     /// <summary>So many bytes are worth a collection, even if they cannot end the pressure.</summary>
     public long WorthwhileBytes => Usage.LimitBytes / WorthwhileFraction;
 
+    public bool HoldsUpARequest => NeededBytes > 0 && Explains(MissingBytes);
+
     // No collection helps a request that is larger than the limit.
     private long MissingBytes =>
         NeededBytes <= Usage.LimitBytes ? Saturating.Add(Usage.UsedBytes - Usage.LimitBytes, NeededBytes) : 0;

@@ -1,0 +1,27 @@
+using MemTrace.Benchmarks;
+
+switch (args)
+{
+    case []:
+        bool hasSurvived = await FloodTable.PrintAsync([]);
+        bool hasServed = await HealthyTable.PrintAsync();
+        await CacheTable.PrintAsync();
+        MiddlewareTable.Print();
+        return hasSurvived && hasServed ? 0 : 1;
+    case ["floods", .. string[] stores]:
+        return await FloodTable.PrintAsync(stores) ? 0 : 1;
+    case ["healthy"]:
+        return await HealthyTable.PrintAsync() ? 0 : 1;
+    case ["cache"]:
+        await CacheTable.PrintAsync();
+        return 0;
+    case ["middleware"]:
+        MiddlewareTable.Print();
+        return 0;
+    case [Server.Command, string isGuarded]:
+        await Server.RunAsync(bool.Parse(isGuarded));
+        return 0;
+    default:
+        Console.Error.WriteLine("Choose a table, or none for all: 'floods' with optional stores, 'healthy', 'cache' or 'middleware'.");
+        return 2;
+}

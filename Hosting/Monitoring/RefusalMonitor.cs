@@ -1,0 +1,86 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using Microsoft.Extensions.Options;
+
+namespace MemTrace.Hosting;
+
+/// <summary>Logs when the host begins to refuse, what holds its memory then, and when it has recovered. Not thread-safe.</summary>
+internal sealed class RefusalMonitor(
+    MemoryTrace root,
+    MemoryPressure pressure,
+    IServiceProvider services,
+    IOptions<MemTraceOptions> options,
+    GuardedLogger logger
+)
+{
+    private const int LoggedHolders = 5;
+
+    // A reading gives up while the requests that were admitted last still fill the heap.
+    private const int MaxReadings = 3;
+
+    private long _rejections;
+    private long _lastRefusedAt;
+
+    // The number of rejections before the present ones began. Null while the host serves.
+    private long? _rejectionsBefore;
+    private int _readingsLeft;
+
+    public void LogChanges()
+    {
+        (long rejections, long now) = (pressure.Rejections, Environment.TickCount64);
+        if (rejections != _rejections)
+        {
+            if (_rejectionsBefore is null)
+                LogStart();
+            (_rejections, _lastRefusedAt) = (rejections, now);
+        }
+        else if (_rejectionsBefore is { } before && HasRecovered(now))
+        {
+            (_rejectionsBefore, _readingsLeft) = (null, 0);
+            logger.RefusalsEnded(rejections - before);
+        }
+
+        if (_readingsLeft > 0)
+            LogHolders();
+    }
+
+    private static string Describe(RecountedHolder holder) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{holder.Name}: {holder.Bytes:N0} bytes ({string.Join(", ", holder.Types.Select(type => type.Name))})"
+        );
+
+    // At its limit, a host refuses and serves by turns.
+    private bool HasRecovered(long now) =>
+        pressure.Level != MemoryPressureLevel.High && now - _lastRefusedAt >= options.Value.StallAge.TotalMilliseconds;
+
+    private void LogStart()
+    {
+        (_rejectionsBefore, _readingsLeft) = (_rejections, MaxReadings);
+        logger.RefusalsBegan();
+    }
+
+    private void LogHolders()
+    {
+        _readingsLeft--;
+        (MemoryRecount? recount, string? failure) = ReadHolders();
+        if (recount is { IsIncomplete: true } && _readingsLeft > 0)
+            return;
+
+        _readingsLeft = 0;
+        if (recount is { Holders: [_, ..] holders })
+            logger.LargestHolders(string.Join("; ", holders.Take(LoggedHolders).Select(Describe)), recount.HeldBytes);
+        else
+            logger.HoldersUnknown(failure ?? "The reading has found none.");
+    }
+
+    // The root's last reading may be older than the flood. Without one, a trace of its own keeps the bytes out of all limits.
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The reason for the missing holders is logged.")]
+    private (MemoryRecount? Recount, string? Failure) ReadHolders()
+    {
+        MemoryTrace trace = options.Value.WatchesServices ? root : new MemoryTrace("holders");
+        using IDisposable? watch = trace == root ? null : trace.WatchAll(services);
+        trace.Measure();
+        return (trace.LastRecount, trace.FindIncompleteReason());
+    }
+}

@@ -1,0 +1,55 @@
+using System.Net;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace MemTrace.Hosting;
+
+/// <summary>Keeps the page from callers that are not local, unless the application has decided who may see it.</summary>
+/// <remarks>As metadata, it marks the page's endpoints.</remarks>
+internal sealed class PageAccess
+{
+    private const string Refusal =
+        "The memory page answers only callers on this machine. To serve others, add RequireAuthorization() or "
+        + "AllowAnonymous() to MapMemTrace(), or set a fallback policy with AddAuthorization().";
+
+    // The middleware for forwarded headers renames those that it has applied to X-Original-*.
+    private static readonly string[] s_proxyHeaders = ["Forwarded", "X-Forwarded-", "X-Original-", "X-Real-IP", "Via"];
+
+    public static RequestDelegate Protect(RequestDelegate handler) =>
+        async context =>
+        {
+            if (HasOwnRule(context.GetEndpoint()) || IsLocal(context) || await MeetsFallbackPolicyAsync(context))
+                await handler(context);
+            else
+                await Results.Text(Refusal, statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
+        };
+
+    private static bool HasOwnRule(Endpoint? endpoint) =>
+        endpoint?.Metadata.Any(static item => item is IAuthorizeData or IAllowAnonymous) == true;
+
+    // A web page can make its own name resolve to this machine, so the host name counts too.
+    private static bool IsLocal(HttpContext context) =>
+        (context.Connection.RemoteIpAddress is not { } caller || IPAddress.IsLoopback(caller))
+        && IsThisMachine(context.Request.Host.Host)
+        && !context.Request.Headers.Keys.Any(IsProxyHeader);
+
+    private static bool IsThisMachine(string name) =>
+        name.Length == 0
+        || name.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(name, out IPAddress? address) && IPAddress.IsLoopback(address));
+
+    private static bool IsProxyHeader(string name) =>
+        s_proxyHeaders.Any(start => name.StartsWith(start, StringComparison.OrdinalIgnoreCase));
+
+    // Routing fails an endpoint whose own rule no middleware has applied, but it does not know of a fallback policy.
+    private static async Task<bool> MeetsFallbackPolicyAsync(HttpContext context)
+    {
+        IServiceProvider services = context.RequestServices;
+        return services.GetService<IAuthorizationPolicyProvider>() is { } policies
+            && await policies.GetFallbackPolicyAsync() is { } policy
+            && await services.GetRequiredService<IAuthorizationService>().AuthorizeAsync(context.User, context, policy)
+                is { Succeeded: true };
+    }
+}

@@ -1,0 +1,86 @@
+namespace MemTrace;
+
+/// <summary>Starts every garbage collection of one <see cref="MemoryPressure"/>. Thread-safe.</summary>
+/// <param name="heap">The heap.</param>
+/// <param name="clock">The time in milliseconds.</param>
+/// <param name="isAllowed">The option <see cref="MemoryPressureOptions.RequestsCollections"/>.</param>
+internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
+{
+    private readonly PairedReading _reading = new(clock);
+
+    public IHeap Heap => heap;
+
+    public Func<long> Clock => clock;
+
+    public bool MayCollect => isAllowed && !heap.IsInNoGCRegion;
+
+    /// <inheritdoc cref="PairedReading.IsRunning"/>
+    public bool IsReading => _reading.IsRunning;
+
+    /// <summary>Collects until the demand is met, unless the limit has a pause.</summary>
+    /// <returns>Whether it has collected.</returns>
+    public bool TryCollect(Limit limit, Demand demand, ref Usage usage)
+    {
+        bool isDue =
+            limit.Pause.IsOver(clock(), isUrgent: demand.IsRequest || demand.CanEvict)
+            || (demand.IsRequest && limit.Pause.Spares(demand.Bytes));
+        return isDue && Run(limit, demand, isAfterEviction: false, ref usage);
+    }
+
+    /// <summary>Frees the evicted bytes, if they are many and the limit still counts them.</summary>
+    public void CollectEvicted(Limit limit, Demand demand, ref Usage usage)
+    {
+        bool countsThem = limit.ShowsEvictedBytes || demand.IsStrainedBy(usage);
+        if (countsThem && limit.Evicted.Bytes > usage.MarginBytes)
+            Run(limit, demand, isAfterEviction: true, ref usage);
+        else if (demand.IsStrainedBy(usage))
+            TryCollect(limit, demand, ref usage);
+    }
+
+    /// <summary>Runs a full collection and then reads the trees, which takes the bytes of dead owners out of them.</summary>
+    /// <returns>Whether it has begun.</returns>
+    public bool TryCollectAndRead(TreeSamplers[] trees) =>
+        MayCollect && _reading.TryRun(trees, TryCollectFully);
+
+    private bool Run(Limit limit, Demand demand, bool isAfterEviction, ref Usage usage)
+    {
+        long startedAt = clock();
+        bool hasCollected = false;
+        foreach (CollectionKind kind in limit.ChooseCollections(demand, isAfterEviction))
+        {
+            bool hasRun =
+                kind == CollectionKind.WithReading
+                    ? TryCollectAndRead([limit.Node!.EnsureTree().Samplers!])
+                    : TryCollect(kind);
+            if (!hasRun)
+                break;
+
+            (hasCollected, usage) = (true, limit.Read());
+            if (demand.IsMetBy(usage))
+            {
+                limit.Pause.End();
+                return true;
+            }
+        }
+
+        if (hasCollected)
+            limit.Pause.Begin(startedAt, clock(), usage.SpareBytes);
+        return hasCollected;
+    }
+
+    // The wait for a background collection can end before it does.
+    private bool TryCollectFully()
+    {
+        long before = heap.Collections;
+        return TryCollect(CollectionKind.Background) && heap.LastFullCollection > before;
+    }
+
+    private bool TryCollect(CollectionKind kind)
+    {
+        if (!MayCollect)
+            return false;
+
+        heap.Collect(kind);
+        return true;
+    }
+}

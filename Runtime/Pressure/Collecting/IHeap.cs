@@ -1,0 +1,28 @@
+namespace MemTrace;
+
+/// <summary>The garbage collector, or a simulation of it. Thread-safe.</summary>
+internal interface IHeap
+{
+    /// <summary>All that the process has allocated. Reading it is cheap, and allocates nothing.</summary>
+    long AllocatedBytes { get; }
+
+    /// <summary>The part of it that the calling thread has allocated.</summary>
+    long AllocatedByThread { get; }
+
+    /// <summary>How many collections of any kind have begun. They are numbered from one.</summary>
+    long Collections { get; }
+
+    /// <summary>The number of the last full collection that has ended, or zero.</summary>
+    long LastFullCollection { get; }
+
+    /// <summary>A collection would end such a region, and the program's call that ends it would then throw.</summary>
+    bool IsInNoGCRegion { get; }
+
+    /// <summary>Whether the program has asked the collector to avoid blocking collections.</summary>
+    bool PrefersLowLatency { get; }
+
+    HeapFigures Read();
+
+    /// <summary>Runs a collection, and waits for its end. Only <see cref="Collector"/> calls it.</summary>
+    void Collect(CollectionKind kind);
+}

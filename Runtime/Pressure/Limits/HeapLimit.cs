@@ -1,0 +1,37 @@
+namespace MemTrace;
+
+/// <summary>The managed heap, under the collector's limit or a lower one of the options.</summary>
+internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(MemoryMeasureKind.Heap, collector.Heap)
+{
+    // The collector needs free regions to work in. Small objects fail from about 92% of a hard limit.
+    private const double CeilingShare = 0.9;
+
+    public override bool ShowsEvictedBytes => true;
+
+    protected override bool RestsOnACount => false;
+
+    public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)
+    {
+        // So near its own limit, the collector would soon block by itself. Freed regions that stay committed can fail an allocation.
+        bool isEnforced = !(optionBytes < Usage.ShareOf(Heap.Read().LimitBytes, CeilingShare));
+        if (isAfterEviction)
+            return [isEnforced ? CollectionKind.Decommitting : CollectionKind.Background];
+
+        return
+        [
+            CollectionKind.Generation0,
+            CollectionKind.Generation1,
+            isEnforced ? CollectionKind.Blocking : CollectionKind.Background,
+        ];
+    }
+
+    protected override Usage ReadUsage()
+    {
+        HeapFigures heap = Heap.Read();
+        long kept = Math.Min(heap.Bytes, heap.LeftBytes);
+
+        // Without a collection to tell, new bytes are not held against a request.
+        long used = collector.MayCollect ? heap.Bytes : kept;
+        return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShare, optionBytes) with { KeptBytes = kept };
+    }
+}

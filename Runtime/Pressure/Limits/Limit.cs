@@ -1,0 +1,80 @@
+namespace MemTrace;
+
+/// <summary>One limit of a <see cref="Room"/>. A subclass knows how to read it, and which collections lower it. Thread-safe.</summary>
+internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
+{
+    // Allocations tell little about a count. Near its limit, they must not cause a reading for each request.
+    private const long MinAllocatedBetweenCounts = 1 << 20;
+
+    private volatile Moment _moment = new(StartedAt: -Allowance.MomentMilliseconds, DeclaredBytes: 0, UsedBytes: 0);
+
+    public MemoryMeasureKind Kind => kind;
+
+    /// <summary>The node whose bytes it limits. Null if it limits those of all caches.</summary>
+    public virtual MemoryTrace? Node => null;
+
+    /// <summary>Why the last reading has failed, or null.</summary>
+    public virtual Exception? Failure => null;
+
+    public Allowance Allowance { get; } = new();
+
+    public CollectionPause Pause { get; } = new();
+
+    public EvictedGarbage Evicted { get; } = new(heap);
+
+    /// <summary>Whether its usage includes evicted bytes until they are collected.</summary>
+    public abstract bool ShowsEvictedBytes { get; }
+
+    /// <summary>Whether only a count shows new bytes. That may be late, so declared sizes are then held for a moment.</summary>
+    protected abstract bool RestsOnACount { get; }
+
+    protected IHeap Heap => heap;
+
+    /// <summary>The usage now, without evicted bytes that it certainly still shows.</summary>
+    public Usage Read() => ShowsEvictedBytes ? ReadUsage().Without(Evicted.UncollectedBytes) : ReadUsage();
+
+    /// <returns>The usage, and the declared bytes of this moment that it does not show yet.</returns>
+    public (Usage Usage, long HeldBytes) ReadForRequest(Spending spent, long now)
+    {
+        if (!RestsOnACount)
+            return (Read(), 0);
+
+        Moment moment = _moment;
+        long declared = spent.DeclaredBytes - moment.DeclaredBytes;
+        bool isOver = now - moment.StartedAt >= Allowance.MomentMilliseconds;
+        if (isOver && declared > 0)
+            RefreshCount();
+
+        Usage usage = Read();
+        if (!isOver)
+            return (usage, Math.Max(0, declared - Math.Max(0, usage.UsedBytes - moment.UsedBytes)));
+
+        _moment = new Moment(now, spent.DeclaredBytes, usage.UsedBytes);
+        return (usage, 0);
+    }
+
+    public void Renew(Spending spent, Usage usage, long heldBytes)
+    {
+        long room = Saturating.Add(usage.RoomBytes, -heldBytes);
+        Allowance.Renew(
+            spent,
+            RestsOnACount ? new(Math.Max(room, MinAllocatedBetweenCounts), room) : new(room, long.MaxValue)
+        );
+    }
+
+    public void RenewAfterCheck(Spending spent, Usage usage, long now)
+    {
+        _moment = new Moment(now, spent.DeclaredBytes, usage.UsedBytes);
+        Renew(spent, usage, heldBytes: 0);
+    }
+
+    /// <summary>The collections that can meet a demand, cheapest first. Each is chosen after the one before it has run.</summary>
+    public abstract IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction);
+
+    protected abstract Usage ReadUsage();
+
+    /// <summary>Brings the count up to date, before declared sizes are forgotten.</summary>
+    protected virtual void RefreshCount() { }
+
+    private sealed record Moment(long StartedAt, long DeclaredBytes, long UsedBytes);
+}
