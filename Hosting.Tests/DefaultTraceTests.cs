@@ -24,6 +24,21 @@ public sealed class DefaultTraceTests : HostTest
         Assert.False(Root.TryAdd(31));
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(200L)]
+    public async Task HostThatEnds_TakesOnlyItsOwnSettingsOff(long? laterLimit)
+    {
+        await StartAsync("UsesDefaultTrace=true LimitBytes=100 LimitsWatchedBytes=false");
+        MemoryTrace root = Root;
+        root.LimitBytes = laterLimit ?? root.LimitBytes;
+
+        await App.DisposeAsync();
+
+        (long? left, root.LimitBytes) = (root.LimitBytes, null);
+        Assert.Equal((laterLimit, true), (left, root.LimitsWatchedBytes));
+    }
+
     [Fact]
     public async Task HostWithItsOwnRoot_LogsOnce_AndItsJsonHasNoNewFields()
     {

@@ -42,9 +42,9 @@ public sealed class ServiceWatchTests : HostTest
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task WatchedServices_ReachALimit_OnlyWithItsOption(bool limits)
+    public async Task WatchedServices_ReachALimit_UnlessThatIsTurnedOff(bool limits)
     {
-        await StartAsync($"WatchesServices=true LimitsWatchedBytes={limits} TraceLimit=4MiB RequestsCollections=false");
+        await StartAsync($"WatchesServices=true TraceLimit=4MiB RequestsCollections=false {(limits ? "" : "LimitsWatchedBytes=false")}");
         Outbox.Add(Size);
         Root.Measure();
         MemoryPressure pressure = App.Services.GetRequiredService<MemoryPressure>();

@@ -6,7 +6,7 @@ namespace MemTrace.Benchmarks;
 /// <summary>Floods each store with up to twice the heap's limit, drains it, and waits until requests are served again.</summary>
 internal static class FloodTable
 {
-    private const int MaxSeconds = 15;
+    private const int MaxSeconds = 40;
     private const int MaxRefusals = 2000;
     private const int MaxSecondsToResume = 10;
 

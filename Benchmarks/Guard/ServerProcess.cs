@@ -19,7 +19,7 @@ internal sealed class ServerProcess : IDisposable
     public const long HeapLimitBytes = 256 << 20;
 
     private const int Clients = 16;
-    private const int MaxFailures = 300;
+    private const int MaxFailures = 20;
 
     private readonly Process _process;
     private readonly HttpClient _client;

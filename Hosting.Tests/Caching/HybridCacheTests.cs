@@ -1,14 +1,12 @@
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.Caching.Hybrid;
 using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting.Tests;
 
 public sealed class HybridCacheTests : HostTest
 {
-    private bool HasWarned =>
-        App.Services.GetFakeLogCollector().GetSnapshot().Any(line => line.Id.Name == "HybridCacheHasSecondLevel");
-
     [Theory]
     [InlineData(null, null)]
     [InlineData("hybrid", null)]
@@ -27,17 +25,30 @@ public sealed class HybridCacheTests : HostTest
         ((MemoryCache)App.Services.GetRequiredService<IMemoryCache>()).Clear();
 
         Assert.Equal(2, await hybrid.GetOrCreateAsync("price", _ => ValueTask.FromResult(2), cancellationToken: Token));
-        Assert.False(HasWarned);
     }
 
     [Fact]
-    public async Task IfItIsAddedTooLateForThat_TheStartWarns()
+    public async Task IfItIsAddedTooLateForThat_TheStartFails()
     {
         Builder.Services.AddTracedMemoryCache().AddDistributedMemoryCache().AddHybridCache();
 
-        await StartAsync();
+        InvalidOperationException failure = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync());
 
-        Assert.True(HasWarned);
+        Assert.StartsWith("Call AddTracedMemoryCache after AddHybridCache.", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task IfItIsAddedLate_OnlyItsOwnSecondLevelFailsTheStart(bool isInMemory)
+    {
+        Builder.Services.AddTracedMemoryCache().AddDistributedMemoryCache();
+        Builder.Services.AddKeyedSingleton(typeof(IDistributedCache), "second", isInMemory ? typeof(MemoryDistributedCache) : typeof(RemoteCache));
+        Builder.Services.AddKeyedHybridCache("hybrid", options => options.DistributedCacheServiceKey = "second");
+
+        Exception? failure = await Record.ExceptionAsync(() => StartAsync());
+
+        Assert.Equal(isInMemory ? typeof(InvalidOperationException) : null, failure?.GetType());
     }
 
     [Fact]
@@ -51,6 +62,7 @@ public sealed class HybridCacheTests : HostTest
             .SetAsync("key", new List<string> { new('x', 16_000) }, cancellationToken: Token);
 
         Assert.InRange(Root.TotalBytes, 16_000, 70_000);
-        Assert.False(HasWarned);
     }
+
+    private sealed class RemoteCache() : MemoryDistributedCache(Options.Create(new MemoryDistributedCacheOptions()));
 }

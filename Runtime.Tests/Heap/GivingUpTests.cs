@@ -40,6 +40,23 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive(pages);
     }
 
+    [Theory]
+    [InlineData(20_000, true)]
+    [InlineData(20_000_000, false)]
+    public void Reading_TakesAtMostHalfOfTheRoomThatIsLeft(long roomBytes, bool givesUp)
+    {
+        var heap = new SimulatedHeap(limitBytes: 100_000_000);
+        heap.Keep(100_000_000 - roomBytes);
+        MemoryTrace root = new ManualTimers { Heap = heap }.NewRoot();
+        object[] items = [.. Enumerable.Range(0, 100_000).Select(_ => new object())];
+        root.WatchAll([items]);
+
+        root.Measure();
+
+        Assert.Equal(givesUp, root.FindIncompleteReason()?.Contains("half of the memory that is left") ?? false);
+        GC.KeepAlive(items);
+    }
+
     [Fact]
     public void FirstReadingThatGivesUp_HasNoRows_AndDoesNotPassForZero()
     {

@@ -1,6 +1,8 @@
+using MemTrace.Tests.Support;
+
 namespace MemTrace.Tests.Measuring;
 
-/// <summary>A clock and timers that only the test moves.</summary>
+/// <summary>A clock, timers and a heap that only the test moves.</summary>
 internal sealed class ManualTimers : TimeProvider
 {
     private long _workMilliseconds;
@@ -9,9 +11,9 @@ internal sealed class ManualTimers : TimeProvider
 
     public long Milliseconds { get; set; }
 
-    public long HeapBytes { get; set; }
+    public SimulatedHeap Heap { get; init; } = new();
 
-    public ReadingClock Clock => new(this, () => TimeSpan.FromMilliseconds(_workMilliseconds), () => HeapBytes);
+    public ReadingClock Clock => new(this, () => TimeSpan.FromMilliseconds(_workMilliseconds), Heap);
 
     public override long TimestampFrequency => 1000;
 

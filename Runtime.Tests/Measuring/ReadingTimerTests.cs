@@ -24,12 +24,12 @@ public sealed class ReadingTimerTests : MeasuringTest
     [InlineData(400, 500, 9.1)]
     public void HeapThatGrowsByAQuarterAnd64MB_EndsThePause_WithinATenthOfACore(int before, int after, double seconds)
     {
-        Timers.HeapBytes = before * 1_000_000L;
+        Timers.Heap.Keep(before * 1_000_000L);
         WatchWithWork(milliseconds: 900);
         SecondsUntilAWalk();
         SecondsUntilAWalk();
 
-        Timers.HeapBytes = after * 1_000_000L;
+        Timers.Heap.Keep((after - before) * 1_000_000L);
 
         Assert.Equal([seconds, 89.1], [SecondsUntilAWalk(), SecondsUntilAWalk()]);
     }
@@ -43,7 +43,7 @@ public sealed class ReadingTimerTests : MeasuringTest
         for (int tick = 0; tick < 30; tick++)
             WaitForATick();
 
-        Timers.HeapBytes = 100_000_000;
+        Timers.Heap.Keep(100_000_000);
 
         Assert.Equal(1, SecondsUntilAWalk());
     }
@@ -51,7 +51,7 @@ public sealed class ReadingTimerTests : MeasuringTest
     [Fact]
     public void CostlyGauge_KeepsToItsShareOfACore()
     {
-        Root.LimitsWatchedBytes = true;
+        Root.LimitBytes = long.MaxValue;
         Root.Gauge(this, _ => Timers.Work(250));
 
         PausesAfterATick();
@@ -72,6 +72,7 @@ public sealed class ReadingTimerTests : MeasuringTest
     [Fact]
     public void WatchedBytesUnderALimit_AreReadMoreOften_AtOnce()
     {
+        (Root.LimitBytes, Root.LimitsWatchedBytes) = (long.MaxValue, false);
         WatchWithWork(milliseconds: 900);
         SecondsUntilAWalk();
         SecondsUntilAWalk();

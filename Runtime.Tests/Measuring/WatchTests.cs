@@ -104,8 +104,10 @@ public sealed class WatchTests : MeasuringTest
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void WatchedBytes_CountTowardLimits_OnlyOnRequest(bool isLimitedFirst)
+    public void WatchedBytes_CountTowardLimits_UnlessThatIsTurnedOff(bool isLimitedFirst)
     {
+        Assert.Equal((true, false), (Root.LimitsWatchedBytes, Root.Child("a").LimitsWatchedBytes));
+        Root.LimitsWatchedBytes = false;
         Root.LimitBytes = isLimitedFirst ? 100 : null;
         Watch("a", Block());
         Root.Child("a").Gauge(this, _ => 5);

@@ -1,4 +1,5 @@
 using MemTrace.Tests.Eviction;
+using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Pressure;
 
@@ -43,6 +44,47 @@ public sealed class ContainerTests : IDisposable
         Assert.Equal(MemoryPressureLevel.High, pressure.Check());
         Assert.Equal(new MemoryMeasure(MemoryMeasureKind.Container, 950, 1000), pressure.Measures[0]);
     }
+
+    [Theory]
+    [InlineData(960, "", true)]
+    [InlineData(940, "", false)]
+    [InlineData(1000, "active_file 500", false)]
+    [InlineData(1000, "active_file 500\nfile_dirty 480", true)]
+    public void ContainerBesideAnySource_RefusesNearItsLimit_ButNotForPageCache(long used, string stat, bool refuses)
+    {
+        File.WriteAllText(Path.Combine(_group.FullName, "memory.stat"), stat);
+
+        Assert.Equal(refuses, Beside(Container(used, limit: 1000), new()).MustReject(0));
+    }
+
+    [Fact]
+    public void ContainerWithoutALimitOrFiles_IsLeftOut()
+    {
+        MemoryPressure[] pressures =
+        [
+            Beside(new(_group.FullName), new()),
+            Beside(Container(used: 1, limit: long.MaxValue), new()),
+        ];
+
+        Assert.All(pressures, pressure => Assert.Equal((MemoryPressureLevel.Normal, 2), (pressure.Check(), pressure.Measures.Count)));
+    }
+
+    [Theory]
+    [InlineData(920, false, true)]
+    [InlineData(920, true, false)]
+    [InlineData(960, true, true)]
+    public void FreedMemory_IsReturnedByABlockingCollection_UnderLowLatencyOnlyForLackOfRoom(long used, bool prefersLowLatency, bool blocks)
+    {
+        var heap = new SimulatedHeap { PrefersLowLatency = prefersLowLatency };
+        heap.AddGarbage(500);
+
+        Beside(Container(used, limit: 1000), heap).Check();
+
+        Assert.Equal(blocks, heap.Requested.Contains(CollectionKind.Decommitting));
+    }
+
+    private static MemoryPressure Beside(CgroupMemoryUsage container, SimulatedHeap heap) =>
+        new(new TraceMemoryUsage(new MemoryTrace("app")), new() { Container = container }, heap, clock: () => 0);
 
     private CgroupMemoryUsage Container(long used, long limit)
     {

@@ -14,11 +14,7 @@ public sealed class DeadOwnerTests : MeasuringTest
     // A check waits for its collection until this clock has moved on.
     private long _now;
 
-    public DeadOwnerTests()
-    {
-        Root.LimitBytes = 100 * BlockBytes;
-        Root.LimitsWatchedBytes = true;
-    }
+    public DeadOwnerTests() => Root.LimitBytes = 100 * BlockBytes;
 
     [Theory]
     [InlineData(true, true)]
@@ -52,7 +48,7 @@ public sealed class DeadOwnerTests : MeasuringTest
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void OwnersThatDieBeforeTheNextCollectionIsDue_CauseNoEviction(bool isTraceTheSource)
+    public void OwnersThatDieRightAfterACollection_CauseNoEviction(bool isTraceTheSource)
     {
         MemoryPressure pressure = isTraceTheSource ? NewPressure() : NewPressure(source: new NoUsage(), trace: Root);
         UserCache cache = NewCache(pressure, blocks: 30);
@@ -60,8 +56,6 @@ public sealed class DeadOwnerTests : MeasuringTest
         pressure.Check();
         AddDeadOwners(65);
 
-        Assert.Equal((0, MemoryPressureLevel.High), (CollectionsOf(pressure), pressure.Level));
-        _now += 60_000;
         Assert.Equal((1, MemoryPressureLevel.Normal), (CollectionsOf(pressure), pressure.Level));
 
         Assert.Equal(30 * BlockBytes, cache.EvictableBytes);
@@ -122,6 +116,19 @@ public sealed class DeadOwnerTests : MeasuringTest
         AddDeadOwners(65);
 
         Assert.Equal((0, 5 * BlockBytes), (CollectionsOf(pressure), cache.EvictableBytes));
+    }
+
+    [Fact]
+    public void NoGCRegion_IsNotEnded()
+    {
+        MemoryPressure pressure = NewPressure();
+        AddOwners(95);
+        Assert.True(GC.TryStartNoGCRegion(16_000_000));
+
+        int collections = CollectionsOf(pressure);
+        GC.EndNoGCRegion();
+
+        Assert.Equal(0, collections);
     }
 
     [Theory]
@@ -208,7 +215,7 @@ public sealed class DeadOwnerTests : MeasuringTest
     }
 
     private MemoryPressure NewPressure(IMemoryUsageSource? source = null, MemoryTrace? trace = null) =>
-        new(source ?? new TraceMemoryUsage(Root), new() { Trace = trace }) { Clock = () => Volatile.Read(ref _now) };
+        new(source ?? new TraceMemoryUsage(Root), new() { Trace = trace }, ManagedHeap.Instance, () => Volatile.Read(ref _now));
 
     private UserCache NewCache(MemoryPressure pressure, int blocks)
     {

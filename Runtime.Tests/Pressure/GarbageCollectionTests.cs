@@ -107,51 +107,21 @@ public sealed class GarbageCollectionTests
         GC.KeepAlive(job);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Garbage_IsReturnedToTheOperatingSystem_OnlyIfItIsMostOfTheHeap(bool isMost)
-    {
-        byte[] state = new byte[isMost ? 0 : 2 * JobBytes];
-        long live = GC.GetTotalMemory(forceFullCollection: true);
-        RunJob([], keepsResult: false, JobBytes + (isMost ? live : 0));
-        var usage = new MemoryMeasure(MemoryMeasureKind.Process, JobBytes, JobBytes);
-        var check = new GarbageCheck(() => usage, new(), new(areAllowed: true, clock: () => 0));
-        int before = GC.CollectionCount(GC.MaxGeneration);
-
-        Assert.False(check.IsOnlyGarbage(ref usage, cachedBytes: 1));
-
-        // The first collection finds the garbage, and a second one returns its memory.
-        Assert.Equal(isMost ? 2 : 1, GC.CollectionCount(GC.MaxGeneration) - before);
-        GC.KeepAlive(state);
-    }
-
     [Fact]
-    public void AfterACollectionHasEndedThePressure_GrowthIsGarbage_UnlessTheCachesHaveItOrTheLimitIsNear()
+    public void Decommitting_ReturnsFreedMemory()
     {
-        MemoryMeasure high = new(MemoryMeasureKind.Heap, 940 << 10, 1 << 20);
-        var check = new GarbageCheck(
-            () => new(MemoryMeasureKind.Heap, 0, 1 << 20),
-            new(),
-            new(areAllowed: true, clock: () => 0)
-        );
-        GC.Collect();
-        Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
-        GC.Collect();
-        byte[] growth = new byte[1 << 20];
+        RunJob([], keepsResult: false);
+        long before = ManagedHeap.Instance.Read().CommittedBytes;
 
-        Assert.True(IsOnlyGarbage(high, cachedBytes: 1));
-        Assert.False(IsOnlyGarbage(high, cachedBytes: GC.GetTotalMemory(false) - growth.Length / 2));
-        Assert.False(IsOnlyGarbage(new(MemoryMeasureKind.Heap, 990 << 10, 1 << 20), cachedBytes: 1));
-        GC.KeepAlive(growth);
+        ManagedHeap.Instance.Collect(CollectionKind.Decommitting);
 
-        bool IsOnlyGarbage(MemoryMeasure usage, long cachedBytes) => check.IsOnlyGarbage(ref usage, cachedBytes);
+        Assert.InRange(ManagedHeap.Instance.Read().CommittedBytes, 1, before - JobBytes / 2);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void RunJob(List<byte[]> results, bool keepsResult, long bytes = JobBytes)
+    private static void RunJob(List<byte[]> results, bool keepsResult)
     {
-        results.Add(new byte[bytes]);
+        results.Add(new byte[JobBytes]);
         GC.Collect();
         if (!keepsResult)
             results.Clear();

@@ -206,7 +206,7 @@ public sealed class MemoryPressureTests
         Assert.Contains("-6", Assert.Throws<ArgumentOutOfRangeException>(() => Over(10).MustReject(-6)).Message);
     }
 
-    private MemoryPressure Over(long limit, MemoryPressureOptions? options = null) => new(new TraceMemoryUsage(_root, limit), options);
+    private MemoryPressure Over(long limit, MemoryPressureOptions? options = null) => new(new TraceMemoryUsage(_root, limit), options, ManagedHeap.Instance, clock: () => 0);
 
     private EntryCache Filled(int count)
     {

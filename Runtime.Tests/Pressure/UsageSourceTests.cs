@@ -11,7 +11,7 @@ public sealed class UsageSourceTests
     [Fact]
     public void UnreadableSource_LetsWritesGoOn_UpToTheLimitBetweenTwoChecks()
     {
-        var pressure = new MemoryPressure(_source, new MemoryPressureOptions { LimitBytes = 100 });
+        var pressure = new MemoryPressure(_source, new() { LimitBytes = 100 }, ManagedHeap.Instance, clock: () => 0);
 
         for (int check = 0; check < 3; check++)
         {
@@ -39,7 +39,8 @@ public sealed class UsageSourceTests
 
         Assert.Equal((50, 100), (inside.Count, outside.Count));
         Assert.Equal((500_000, 10_000_000), (pressure.UsedBytes, pressure.LimitBytes));
-        Assert.Equal((true, false), (pressure.MustReject(60_000), pressure.MustReject(10_000)));
+        Assert.Equal((true, false), (pressure.MustReject(100_001), pressure.MustReject(60_000)));
+        Assert.Equal((25, 100), (inside.Count, outside.Count));
     }
 
     [Theory]

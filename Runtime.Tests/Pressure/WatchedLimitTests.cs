@@ -1,93 +1,151 @@
 using MemTrace.Tests.Measuring;
-using static MemTrace.Tests.Pressure.WatchedLimitSimulation;
+using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Pressure;
 
-/// <summary>A limit on watched bytes holds, although checks are more frequent than readings.</summary>
+/// <summary>A limit of 100 blocks on watched bytes holds between readings. The heap is simulated.</summary>
 public sealed class WatchedLimitTests : MeasuringTest
 {
-    private const int Request = 1000;
+    private const long Limit = 100 * BlockBytes;
 
-    private readonly List<byte[]> _uploads = [];
+    // Its array never grows, so each block adds exactly its bytes.
+    private readonly List<byte[]> _uploads = new(capacity: 125);
 
-    public WatchedLimitTests() => (Root.LimitBytes, Root.LimitsWatchedBytes) = (100 * Request, true);
+    public WatchedLimitTests()
+    {
+        Root.LimitBytes = Limit;
+        Root.WatchAll(_uploads);
+        Heap.Keep(10 * Limit);
+        Heap.CollectByItself(isFull: true);
+        Root.Measure();
+    }
+
+    private SimulatedHeap Heap => Timers.Heap;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Flood_IsRefusedAtTheLimit_ThoughItDeclaresNothing(bool mayCollect)
+    {
+        MemoryPressure pressure = NewPressure(mayCollect);
+
+        while (_uploads.Count < 120 && !pressure.MustReject(0))
+            Upload();
+
+        Assert.Equal(99, _uploads.Count);
+    }
 
     [Fact]
-    public void SeededServers_PassTheirLimitByAtMostOneCheck_AndServeAgain()
+    public void EmptyServer_RefusesNothing_AtAnyRate()
     {
-        int filled = 0;
-        int seeds = LongTests.Scale(1000);
-        for (int seed = 0; seed < seeds; seed++)
-        {
-            var server = new WatchedLimitSimulation(seed);
-            server.Run(steps: 1500);
-            Assert.True(
-                server.PeakStoredBytes <= LimitBytes + server.LargestCheckBytes,
-                $"Seed {seed} has passed the limit."
-            );
-            filled += server.PeakStoredBytes > 0.95 * LimitBytes ? 1 : 0;
+        MemoryPressure pressure = NewPressure();
 
-            // Requests that keep nothing need one reading that has the empty store. After that, collections suffice.
-            server.Keeps = false;
-            server.DropAll();
-            server.Read(fails: false);
-            for (int check = 0; check < 400; check++)
-            {
-                server.Collect();
-                server.Check();
-                Assert.True(server.TryRequest(), $"Seed {seed} refuses a request that keeps nothing.");
-            }
+        Assert.Equal(0, Enumerable.Range(0, 10_000).Count(_ => pressure.MustReject(Limit / 2)));
+        Assert.Empty(Heap.Requested);
+    }
+
+    [Fact]
+    public void BytesThatStayOutsideOfTheWatch_CostOneReading_AndNoRefusal()
+    {
+        MemoryPressure pressure = NewPressure();
+        Heap.Keep(2 * Limit);
+
+        Assert.False(pressure.MustReject(0));
+        Assert.Equal(2, Heap.Requested.Count(kind => kind == CollectionKind.Background));
+    }
+
+    [Fact]
+    public void Reservations_StopAtTheLimit_WithoutAPressure()
+    {
+        while (_uploads.Count < 120 && Root.TryReserve(BlockBytes, out MemoryReservation? reservation))
+        {
+            using (reservation)
+                Upload();
         }
 
-        Assert.InRange(filled, 0.9 * seeds, seeds);
+        Assert.Equal(98, _uploads.Count);
+    }
+
+    [Fact]
+    public void Reservation_DoesNotGrowIntoUnreadBytes()
+    {
+        Assert.True(Root.TryReserve(1, out MemoryReservation? reservation));
+        Heap.Keep(Limit / 2);
+
+        Assert.Equal((false, true), (reservation.TryResize(Limit * 6 / 10), reservation.TryResize(Limit * 4 / 10)));
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Checks_GiveTheSameRoomAwayOnlyOnce_UntilALaterReadingHasEnded(bool watchesAll)
+    public async Task WhereNoCollectionMayStart_GarbageHoldsUpAWaiter_UntilItIsCollectedOrRead(bool isCollected)
     {
-        _ = watchesAll ? Root.WatchAll(_uploads) : Root.Child("a").Watch(this, static self => self._uploads);
-        var pressure = new MemoryPressure(new TraceMemoryUsage(Root), new() { RequestsCollections = false });
-        Root.Measure();
-        Timers.HeapBytes = long.MaxValue;
+        MemoryPressure pressure = NewPressure(mayCollect: false);
+        Heap.AddGarbage(Limit);
+        ValueTask<MemoryReservation> request = Root.ReserveAsync(BlockBytes, TestContext.Current.CancellationToken);
+        pressure.Check();
+        Assert.Single(Root.FindWaiters());
 
-        Assert.Equal([99, 0, 0], [Flood(pressure), Flood(pressure), Flood(pressure)]);
+        if (isCollected)
+        {
+            Heap.CollectByItself(isFull: false);
+            pressure.Check();
+        }
+        else
+        {
+            Root.Measure();
+        }
 
-        Root.Measure();
-        Assert.Equal(99, Flood(pressure));
+        Assert.Empty(Root.FindWaiters());
+        (await request).Dispose();
     }
 
     [Fact]
-    public void BytesThatAreEvictedAfterAReading_MakeRoomOnlyOnce()
+    public void UnderAPressure_GarbageHoldsUpNoReservation()
     {
-        _uploads.Add(new byte[60 * Request]);
-        Root.Add(60 * Request);
-        Root.WatchAll(_uploads);
-        var pressure = new MemoryPressure(new TraceMemoryUsage(Root), new() { RequestsCollections = false });
+        MemoryPressure pressure = NewPressure();
+        Heap.AddGarbage(Limit);
+
+        Assert.True(Root.TryReserve(BlockBytes, out _));
+        GC.KeepAlive(pressure);
+    }
+
+    [Fact]
+    public void CountedBytes_AreNotInUseTwice()
+    {
+        Root.Add(60 * BlockBytes);
+        Heap.Keep(60 * BlockBytes);
+
+        Assert.True(Root.TryReserve(30 * BlockBytes, out _));
+    }
+
+    [Fact]
+    public void ReservationThatEndsAfterAReading_LeavesItsRoom()
+    {
+        Assert.True(Root.TryReserve(90 * BlockBytes, out MemoryReservation? first));
         Root.Measure();
-        Root.Subtract(60 * Request);
+        Heap.AddGarbage(30 * BlockBytes);
 
-        int admitted = Flood(pressure);
-        Timers.HeapBytes = Root.TotalBytes + admitted * Request;
+        first.Dispose();
 
-        Assert.Equal((99, 0), (admitted, Flood(pressure)));
+        Assert.True(Root.TryReserve(60 * BlockBytes, out _));
     }
 
     [Fact]
     public void WatchedBytesThatCountTowardNoLimit_HoldUpNoRequest()
     {
         Root.LimitsWatchedBytes = false;
-        Root.WatchAll(_uploads);
-        var pressure = new MemoryPressure(new TraceMemoryUsage(Root));
-        Timers.HeapBytes = long.MaxValue;
+        Heap.Keep(2 * Limit);
 
-        Assert.Equal([100, 100], [Flood(pressure), Flood(pressure)]);
+        Assert.Equal((false, true), (NewPressure(mayCollect: false).MustReject(Limit), Root.TryReserve(Limit, out _)));
     }
 
-    private static int Flood(MemoryPressure pressure)
+    private void Upload()
     {
-        pressure.Check();
-        return Enumerable.Range(0, 1000).Count(_ => !pressure.MustReject(Request));
+        _uploads.Add(Block());
+        Heap.Keep(BlockBytes);
     }
+
+    private MemoryPressure NewPressure(bool mayCollect = true) =>
+        new(new TraceMemoryUsage(Root), new() { RequestsCollections = mayCollect }, Heap, clock: () => 0);
 }

@@ -109,20 +109,19 @@ public sealed class WatchAllTests : MeasuringTest
         Assert.False(root.IsAlive);
         Assert.Equal((0, 0), (Root.TotalBytes, Root.LastRecount!.RootCount));
         Assert.Equal("Store.Backlog", recount.Holders[0].Name);
-        Assert.Equal(recount.HeldBytes, Root.EnsureTree().Samplers!.DeadOwnerBytes);
     }
 
     [Fact]
-    public void ItsBytes_CountTowardALimit_OnlyOnRequest()
+    public void ItsBytes_CountTowardALimit_UnlessThatIsTurnedOff()
     {
         Root.LimitBytes = Size;
         using IDisposable watch = Root.WatchAll(_engine);
         Root.Measure();
-        Assert.True(Root.TryAdd(1));
-
-        Root.LimitsWatchedBytes = true;
-
         Assert.False(Root.TryAdd(1));
+
+        Root.LimitsWatchedBytes = false;
+
+        Assert.True(Root.TryAdd(1));
     }
 
     [Fact]

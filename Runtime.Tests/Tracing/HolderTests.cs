@@ -69,24 +69,20 @@ public sealed class HolderTests
     }
 
     [Fact]
-    public async Task Reservations_RecordTheirCaller_ExceptThroughTheReleasedOverloads()
+    public async Task Reservations_RecordTheirCaller_UnlessItGivesNoPlace()
     {
-        Func<long, CancellationToken, ValueTask<MemoryReservation>> withToken = _root.ReserveAsync;
-        Func<long, ValueTask<MemoryReservation>> plain = _root.ReserveAsync;
-        Reserver tryReserve = _root.TryReserve;
         (_, int line) = (await _root.ReserveAsync(10, Token), Line());
-        await withToken(1, Token);
-        await plain(1);
-        Assert.True(tryReserve(1, out _));
+        await _root.ReserveAsync(1, Token, "", 0);
+        Assert.True(_root.TryReserve(2, out _, "", 0));
 
         IReadOnlyList<MemoryHolder> holders = _root.FindHolders();
 
         Assert.Equal(
-            [("HolderTests.cs", line, 1), ("", 0, 3)],
+            [("HolderTests.cs", line, 1), ("", 0, 2)],
             holders.Select(one => (Path.GetFileName(one.FilePath), one.LineNumber, one.Count))
         );
         Assert.Contains(
-            "3 reservations of 3 bytes at 'store', from an unknown place",
+            "2 reservations of 3 bytes at 'store', from an unknown place",
             holders[1].ToString(),
             StringComparison.Ordinal
         );
@@ -172,8 +168,6 @@ public sealed class HolderTests
             seen.Add(copy.Origin.LineNumber);
         }
     }
-
-    private delegate bool Reserver(long bytes, out MemoryReservation? reservation);
 
     private static int Line([CallerLineNumber] int line = 0) => line;
 

@@ -69,7 +69,7 @@ public sealed class MemoryTraceMetricsTests
         var pressure = new MemoryPressure(new TraceMemoryUsage(root, 123_457));
         pressure.Check();
         Assert.False(pressure.MustReject(100_000));
-        Assert.True(pressure.MustReject(100_000));
+        Assert.True(pressure.MustReject(200_000));
         var told = new Dictionary<string, List<long>>();
         using (var listener = new MeterListener())
         {

@@ -120,11 +120,13 @@ internal sealed class Room(Limit[] limits, Marks marks, Collector collector, Reg
         // Caches that fill the memory by themselves leave too little garbage to look for.
         bool isFullOfCaches = limit.Node is null && evictable >= marks.NearHighBytes(usage);
         bool isAllAlive = isFullOfCaches || collector.TryCollect(limit, demand, ref usage);
-        Usage alive = usage.With((isAllAlive ? usage.UsedBytes : usage.KeptBytes) - limit.Evicted.DoubtfulBytes);
+        Usage alive = limit.WithoutDoubtfulBytes(usage.With(isAllAlive ? usage.UsedBytes : usage.KeptBytes));
         if (!demand.IsMetBy(alive) && demand.IsWorthEvicting(alive, evictable))
         {
-            long wanted = alive.UsedBytes - marks.EvictionTarget(alive, demand.Bytes);
-            limit.Evicted.Add(caches.Evict(wanted, limit.Node, demand.Cause));
+            long freed = caches.Evict(alive.UsedBytes - marks.EvictionTarget(alive, demand.Bytes), limit.Node, demand.Cause);
+            limit.Evicted.Add(freed);
+            if (demand.IsMetBy(alive.Without(freed)))
+                limit.Pause.End();
             usage = limit.Read();
         }
 

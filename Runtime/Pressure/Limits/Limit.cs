@@ -33,6 +33,9 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     /// <summary>The usage now, without evicted bytes that it certainly still shows.</summary>
     public Usage Read() => ShowsEvictedBytes ? ReadUsage().Without(Evicted.UncollectedBytes) : ReadUsage();
 
+    /// <summary>Also leaves out the evicted bytes that it may still show, so that they cause no second eviction.</summary>
+    public Usage WithoutDoubtfulBytes(Usage usage) => ShowsEvictedBytes ? usage.Without(Evicted.DoubtfulBytes) : usage;
+
     /// <returns>The usage, and the declared bytes of this moment that it does not show yet.</returns>
     public (Usage Usage, long HeldBytes) ReadForRequest(Spending spent, long now)
     {

@@ -48,7 +48,7 @@ internal sealed class SourceLimit(IMemoryUsageSource source, long? optionBytes, 
     private bool IsWorthDecommitting(Demand demand)
     {
         (Usage usage, HeapFigures heap) = (Read(), Heap.Read());
-        (long free, long missing) = (heap.CommittedBytes - heap.Bytes, demand.Bytes - usage.RoomBytes);
+        (long free, long missing) = (heap.CommittedBytes - heap.Bytes, demand.Bytes - usage.SpareBytes);
         return missing > 0
             ? free >= Math.Min(missing, usage.MarginBytes)
             : free > usage.MarginBytes && !Heap.PrefersLowLatency;

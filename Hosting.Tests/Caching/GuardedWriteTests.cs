@@ -2,25 +2,36 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting.Tests;
 
-public sealed class EarlyCheckTests : HostTest
+public sealed class GuardedWriteTests : HostTest
 {
     private readonly Source _source = new();
 
-    public EarlyCheckTests() => Builder.Services.AddTracedMemoryCache().AddSingleton<IMemoryUsageSource>(_source);
+    public GuardedWriteTests() => Builder.Services.AddTracedMemoryCache().AddSingleton<IMemoryUsageSource>(_source);
 
     private MemoryCache Cache => (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
 
     [Fact]
-    public async Task WritesThatReachTheHighMark_StartACheck()
+    public async Task WriteThatPassesALimit_EvictsBeforeAnyCheck()
     {
         await StartAsync("CheckInterval=01:00:00");
         _source.ReadBytes = () => Root.TotalBytes;
 
-        for (int key = 0; key < 9; key++)
-            Cache.Set(key, new byte[2_000_000]);
-        await UntilAsync(() => App.Services.GetRequiredService<MemoryPressure>().Evictions > 0);
+        for (int key = 0; key < 10; key++)
+            Cache.Set(key, new byte[2_100_000]);
 
         Assert.Equal(6, Cache.Count);
+    }
+
+    [Fact]
+    public async Task WithoutRoomAfterThat_OnlyAPinnedEntryIsKept()
+    {
+        _source.ReadBytes = () => 30_000_000;
+        await StartAsync("CheckInterval=01:00:00");
+
+        Cache.Set("plain", 1);
+        Cache.Set("pinned", 2, new MemoryCacheEntryOptions { Priority = CacheItemPriority.NeverRemove });
+
+        Assert.Equal(["pinned"], Cache.Keys);
     }
 
     [Fact]
@@ -29,7 +40,7 @@ public sealed class EarlyCheckTests : HostTest
         await StartAsync("CheckInterval=01:00:00");
         _source.ReadBytes = () => throw new IOException();
 
-        Assert.Same(Cache.Set("key", new byte[2_000_000]), Cache.Get("key"));
+        Assert.Same(Cache.Set("key", new byte[30_000_000]), Cache.Get("key"));
     }
 
     private sealed class Source : IMemoryUsageSource

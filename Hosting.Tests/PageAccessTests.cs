@@ -1,0 +1,123 @@
+using System.Net;
+using System.Security.Claims;
+using Microsoft.AspNetCore.Authorization;
+
+namespace MemTrace.Hosting.Tests;
+
+/// <summary>All requests come over loopback. A middleware gives them the address of their header <c>Caller</c>.</summary>
+public sealed class PageAccessTests : HostTest
+{
+    private const string Remote = "203.0.113.7";
+
+    [Theory]
+    [InlineData("Caller", "127.0.0.2", true)]
+    [InlineData("Caller", "::1", true)]
+    [InlineData("Caller", "::ffff:127.0.0.1", true)]
+    [InlineData("Caller", "none", true)]
+    [InlineData("Host", "LOCALHOST:5000", true)]
+    [InlineData("Host", "app.localhost", true)]
+    [InlineData("Host", "[::1]:5000", true)]
+    [InlineData("Caller", Remote, false)]
+    [InlineData("Host", "rebound.example", false)]
+    [InlineData("Host", "localhost.example", false)]
+    [InlineData("Forwarded", $"for={Remote}", false)]
+    [InlineData("x-forwarded-for", Remote, false)]
+    [InlineData("X-Original-For", "127.0.0.1", false)]
+    [InlineData("X-Real-IP", Remote, false)]
+    public async Task ByDefault_OnlyLocalCallersAreAnswered(string header, string value, bool isLocal)
+    {
+        await StartWithAsync(app => app.MapMemTrace());
+
+        foreach (string path in (string[])["/debug/memory", "/debug/memory/json"])
+        {
+            (HttpStatusCode status, string body) = await GetAsync(path, header, value);
+
+            Assert.Equal(isLocal ? HttpStatusCode.OK : HttpStatusCode.Forbidden, status);
+            Assert.Equal(!isLocal, body.Contains("RequireAuthorization() or AllowAnonymous()", StringComparison.Ordinal));
+        }
+    }
+
+    [Theory]
+    [InlineData("/anonymous/json")]
+    [InlineData("/policy/json")]
+    [InlineData("/group/page/json")]
+    public async Task WithARuleOfItsOwn_RemoteCallersAreAnswered(string path)
+    {
+        Builder.Services.AddAuthorization();
+        await StartWithAsync(app =>
+        {
+            app.MapMemTrace("/anonymous").AllowAnonymous();
+            app.MapMemTrace("/policy").RequireAuthorization(policy => policy.RequireAssertion(_ => true));
+            app.MapGroup("/group").AllowAnonymous().MapMemTrace("/page");
+        });
+
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync(path, "Caller", Remote)).Status);
+    }
+
+    [Theory]
+    [InlineData("admin", HttpStatusCode.OK)]
+    [InlineData("guest", HttpStatusCode.Forbidden)]
+    public async Task FallbackPolicy_Decides_EvenIfNoMiddlewareAppliesIt(string role, HttpStatusCode expected)
+    {
+        Builder.Services.AddAuthorizationCore(options => options.FallbackPolicy = new AuthorizationPolicyBuilder().RequireRole("admin").Build());
+        await StartWithAsync(app =>
+        {
+            // The application would otherwise add that middleware by itself.
+            ((IApplicationBuilder)app).Properties["__AuthorizationMiddlewareSet"] = true;
+            app.Use(
+                (context, next) =>
+                {
+                    context.User = new(new ClaimsIdentity([new Claim(ClaimTypes.Role, role)], "test"));
+                    return next(context);
+                }
+            );
+            app.MapMemTrace();
+        });
+
+        Assert.Equal(expected, (await GetAsync("/debug/memory/json", "Caller", Remote)).Status);
+    }
+
+    [Fact]
+    public async Task Page_AddsToTheContentSecurityPolicyOfTheHost()
+    {
+        await StartAsync(map: app =>
+        {
+            app.Use(
+                (context, next) =>
+                {
+                    context.Response.Headers.ContentSecurityPolicy = "frame-ancestors 'none'";
+                    return next(context);
+                }
+            );
+            app.MapMemTrace();
+        });
+
+        using HttpResponseMessage page = await Http.GetAsync("/debug/memory", Token);
+
+        Assert.Equal(
+            ["frame-ancestors", "default-src"],
+            page.Headers.GetValues("Content-Security-Policy").Select(policy => policy.Split(' ')[0])
+        );
+    }
+
+    private Task StartWithAsync(Action<WebApplication> map) =>
+        StartAsync(map: app =>
+        {
+            app.Use(
+                (context, next) =>
+                {
+                    if ((string?)context.Request.Headers["Caller"] is { } caller)
+                        context.Connection.RemoteIpAddress = caller == "none" ? null : IPAddress.Parse(caller);
+                    return next(context);
+                }
+            );
+            map(app);
+        });
+
+    private async Task<(HttpStatusCode Status, string Body)> GetAsync(string path, string header, string value)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { header, value } } };
+        using HttpResponseMessage response = await Http.SendAsync(request, Token);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync(Token));
+    }
+}

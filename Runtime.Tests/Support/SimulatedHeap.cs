@@ -1,0 +1,83 @@
+namespace MemTrace.Tests.Support;
+
+/// <summary>A heap that is only numbers, with a young and an old generation. One thread at a time may use it.</summary>
+internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
+{
+    private long _youngLive;
+    private long _youngGarbage;
+    private long _oldLive;
+    private long _oldGarbage;
+    private long? _leftBytes;
+    private long _leftOldBytes;
+
+    public long AllocatedBytes { get; private set; }
+
+    public long AllocatedByThread => 0;
+
+    public long Collections { get; private set; }
+
+    public long LastFullCollection { get; private set; }
+
+    public bool IsInNoGCRegion { get; set; }
+
+    public bool PrefersLowLatency { get; set; }
+
+    public long LiveBytes => _youngLive + _oldLive;
+
+    public long Bytes => LiveBytes + _youngGarbage + _oldGarbage;
+
+    public long CommittedBytes { get; private set; }
+
+    /// <summary>The collections that MemTrace has started.</summary>
+    public List<CollectionKind> Requested { get; } = [];
+
+    /// <summary>Called when <see cref="CommittedBytes"/> has changed.</summary>
+    public Action? Committed { get; set; }
+
+    public void Keep(long bytes) => Allocate(bytes, ref _youngLive);
+
+    public void AddGarbage(long bytes) => Allocate(bytes, ref _youngGarbage);
+
+    /// <summary>Turns the oldest live bytes into garbage.</summary>
+    public void Drop(long bytes)
+    {
+        long old = Math.Min(bytes, _oldLive);
+        (_oldLive, _oldGarbage) = (_oldLive - old, _oldGarbage + old);
+        (_youngLive, _youngGarbage) = (_youngLive - (bytes - old), _youngGarbage + (bytes - old));
+    }
+
+    public HeapFigures Read() => new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes);
+
+    public void Collect(CollectionKind kind)
+    {
+        Requested.Add(kind);
+        CollectByItself(isFull: kind > CollectionKind.Generation1);
+        if (kind == CollectionKind.Decommitting)
+            Commit(Bytes);
+    }
+
+    public void CollectByItself(bool isFull)
+    {
+        (_oldLive, _youngLive, _youngGarbage) = (LiveBytes, 0, 0);
+        Collections++;
+        if (isFull)
+            (_oldGarbage, LastFullCollection) = (0, Collections);
+        _leftBytes = _leftOldBytes = Bytes;
+    }
+
+    private void Allocate(long bytes, ref long part)
+    {
+        if (Bytes + bytes > limitBytes)
+            CollectByItself(isFull: true);
+        part += bytes;
+        AllocatedBytes += bytes;
+        if (Bytes > CommittedBytes)
+            Commit(Bytes);
+    }
+
+    private void Commit(long bytes)
+    {
+        CommittedBytes = bytes;
+        Committed?.Invoke();
+    }
+}
