@@ -3,6 +3,9 @@ namespace MemTrace;
 /// <summary>The marks of the options, in bytes of a limit. Immutable.</summary>
 internal sealed class Marks(MemoryPressureOptions options)
 {
+    /// <summary>For the limits that the user has not chosen. Marks that suit a budget would keep much of the heap empty.</summary>
+    public static Marks Default { get; } = new(new MemoryPressureOptions());
+
     public long HighBytes(Usage usage) => Mark(options.HighMark, usage);
 
     public long NearHighBytes(Usage usage) => Mark(options.NearHighMark, usage);

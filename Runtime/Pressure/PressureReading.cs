@@ -5,21 +5,14 @@ internal sealed class PressureReading
 {
     /// <param name="limits">The limits. The first is that of the source.</param>
     /// <param name="usages">The usage of each.</param>
-    /// <param name="marks">The marks.</param>
-    public PressureReading(Limit[] limits, Usage[] usages, Marks marks)
+    public PressureReading(Limit[] limits, Usage[] usages)
     {
-        MemoryMeasure[] measures =
+        (MemoryMeasure Measure, MemoryPressureLevel Level)[] all =
         [
-            .. limits.Zip(usages, (limit, usage) => new MemoryMeasure(limit.Kind, usage.KeptBytes, usage.LimitBytes)),
+            .. limits.Zip(usages, (limit, usage) => (new MemoryMeasure(limit.Kind, usage.KeptBytes, usage.LimitBytes), limit.Marks.LevelOf(usage))),
         ];
-        (Source, Level) = (measures[0], usages.Max(marks.LevelOf));
-        Measures =
-        [
-            .. measures
-                .Zip(usages.Select(marks.LevelOf), (measure, level) => (Measure: measure, Level: level))
-                .OrderByDescending(one => (one.Level, one.Measure.Fullness))
-                .Select(one => one.Measure),
-        ];
+        (Source, Level) = (all[0].Measure, all.Max(one => one.Level));
+        Measures = [.. all.OrderByDescending(one => (one.Level, one.Measure.Fullness)).Select(one => one.Measure)];
     }
 
     public MemoryMeasure Source { get; }

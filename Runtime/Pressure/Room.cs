@@ -13,7 +13,7 @@ namespace MemTrace;
 /// A request is refused only after these steps, or in the pause after they have left less than the limit's margin.
 /// </para>
 /// </remarks>
-internal sealed class Room(Limit[] limits, Marks marks, Collector collector, RegisteredCaches caches)
+internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches caches)
 {
     private readonly BoundedLock _lock = new(collector.Clock);
 
@@ -82,7 +82,7 @@ internal sealed class Room(Limit[] limits, Marks marks, Collector collector, Reg
     {
         Spending spent = Spent;
         Usage before = limit.Read();
-        var demand = Demand.OfCheck(marks);
+        var demand = Demand.OfCheck(limit.Marks);
         if (!demand.IsStrainedBy(before))
             limit.Pause.End();
 
@@ -118,19 +118,33 @@ internal sealed class Room(Limit[] limits, Marks marks, Collector collector, Reg
         demand = demand with { CanEvict = evictable > usage.MarginBytes };
 
         // Caches that fill the memory by themselves leave too little garbage to look for.
-        bool isFullOfCaches = limit.Node is null && evictable >= marks.NearHighBytes(usage);
-        bool isAllAlive = isFullOfCaches || collector.TryCollect(limit, demand, ref usage);
-        Usage alive = limit.WithoutDoubtfulBytes(usage.With(isAllAlive ? usage.UsedBytes : usage.KeptBytes));
-        if (!demand.IsMetBy(alive) && demand.IsWorthEvicting(alive, evictable))
+        bool isFullOfCaches = limit.Node is null && evictable >= limit.Marks.NearHighBytes(usage);
+        if (!isFullOfCaches && !collector.TryCollect(limit, demand, ref usage))
         {
-            long freed = caches.Evict(alive.UsedBytes - marks.EvictionTarget(alive, demand.Bytes), limit.Node, demand.Cause);
-            limit.Evicted.Add(freed);
-            if (demand.IsMetBy(alive.Without(freed)))
-                limit.Pause.End();
-            usage = limit.Read();
+            // Nothing is evicted for bytes that may be garbage. To free the evicted ones can show that they are not.
+            usage = Evict(limit, demand, usage.With(usage.KeptBytes), evictable);
+            if (!collector.TryCollectEvicted(limit, demand, ref usage) || !demand.IsStrainedBy(usage))
+                return usage;
+
+            evictable = caches.EstimateEvictable(limit.Node);
         }
 
-        collector.CollectEvicted(limit, demand, ref usage);
+        usage = Evict(limit, demand, usage.With(usage.UsedBytes), evictable);
+        collector.TryCollectEvicted(limit, demand, ref usage);
         return usage;
+    }
+
+    private Usage Evict(Limit limit, Demand demand, Usage alive, long evictableBytes)
+    {
+        alive = limit.WithoutDoubtfulBytes(alive);
+        if (!demand.IsMetBy(alive) && demand.IsWorthEvicting(alive, evictableBytes))
+        {
+            long wanted = alive.UsedBytes - limit.Marks.EvictionTarget(alive, demand.Bytes);
+            long freed = caches.Evict(wanted, limit.Node, demand.Cause);
+            limit.Evicted.Add(freed);
+            limit.Pause.NoteEvicted(freed);
+        }
+
+        return limit.Read();
     }
 }

@@ -54,10 +54,9 @@ internal sealed class ReadingBudget
 
         long allocated = GC.GetAllocatedBytesForCurrentThread() - _allocatedAtStart;
         long scratch = allocated - _excusedBytes;
-        if (scratch > _halfOfRoom)
-            return "The reading gave up, because it needed more than half of the memory that is left.";
-
         long kept = Math.Clamp(_growthBytes - allocated, 0, Math.Max(_lastReadBytes, seenBytes));
+        if (scratch + kept > _halfOfRoom)
+            return "The reading gave up, because it needed more than half of the memory that is left.";
         if (scratch + kept <= FixedBytes + Math.Max(_liveBytes, seenBytes) / ShareOfHeap)
             return null;
 

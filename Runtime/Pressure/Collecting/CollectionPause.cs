@@ -35,6 +35,13 @@ internal sealed class CollectionPause
         _pause = new Pause(now, urgent, idle, spareBytes);
     }
 
+    /// <summary>The next collection will leave so many bytes more.</summary>
+    public void NoteEvicted(long bytes)
+    {
+        if (_pause is { } pause)
+            _pause = pause with { SpareBytes = Saturating.Add(pause.SpareBytes, bytes) };
+    }
+
     public void End() => _pause = null;
 
     private sealed record Pause(long StartedAt, long UrgentLength, long IdleLength, long SpareBytes);

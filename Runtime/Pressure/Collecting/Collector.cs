@@ -27,14 +27,14 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
         return isDue && Run(limit, demand, isAfterEviction: false, ref usage);
     }
 
-    /// <summary>Frees the evicted bytes, if they are many and the limit still counts them.</summary>
-    public void CollectEvicted(Limit limit, Demand demand, ref Usage usage)
+    /// <summary>Frees the evicted bytes if they are many and the limit still counts them. Few have to wait for the end of a pause.</summary>
+    /// <returns>Whether it has collected.</returns>
+    public bool TryCollectEvicted(Limit limit, Demand demand, ref Usage usage)
     {
-        bool countsThem = limit.ShowsEvictedBytes || demand.IsStrainedBy(usage);
-        if (countsThem && limit.Evicted.Bytes > usage.MarginBytes)
-            Run(limit, demand, isAfterEviction: true, ref usage);
-        else if (demand.IsStrainedBy(usage))
-            TryCollect(limit, demand, ref usage);
+        bool isStrained = demand.IsStrainedBy(usage);
+        return (limit.ShowsEvictedBytes || isStrained) && limit.Evicted.Bytes > usage.MarginBytes
+            ? Run(limit, demand, isAfterEviction: true, ref usage)
+            : isStrained && TryCollect(limit, demand, ref usage);
     }
 
     /// <summary>Runs a full collection and then reads the trees, which takes the bytes of dead owners out of them.</summary>

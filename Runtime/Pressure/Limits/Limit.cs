@@ -16,6 +16,8 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     /// <summary>Why the last reading has failed, or null.</summary>
     public virtual Exception? Failure => null;
 
+    public Marks Marks { get; init; } = Marks.Default;
+
     public Allowance Allowance { get; } = new();
 
     public CollectionPause Pause { get; } = new();

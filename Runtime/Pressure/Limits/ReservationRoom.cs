@@ -6,9 +6,9 @@ namespace MemTrace;
 internal sealed class ReservationRoom(Room room, TraceLimit limit)
 {
     /// <summary>Lets the tree use the room for as long as the caller keeps the result, unless a later call replaces it.</summary>
-    public static ReservationRoom Attach(MemoryTrace root, Room room, IHeap heap)
+    public static ReservationRoom Attach(MemoryTrace root, Room room, Marks marks, IHeap heap)
     {
-        var reservations = new ReservationRoom(room, new TraceLimit(root, budgetBytes: null, heap));
+        var reservations = new ReservationRoom(room, new TraceLimit(root, budgetBytes: null, heap) { Marks = marks });
         root.EnsureTree().ReservationRoom = reservations;
         return reservations;
     }
