@@ -30,15 +30,12 @@ public sealed class AdmissionTests : HostTest
     [InlineData(false)]
     public async Task PageHealthChecksAndExemptEndpoints_AreServed_AndAreNoRejections(bool precedesRouting)
     {
-        await StartAsync(
-            "TraceLimit=100B",
-            app =>
-            {
-                Map(app);
-                if (precedesRouting)
-                    app.UseRouting();
-            }
-        );
+        await StartAsync("TraceLimit=100B", app =>
+        {
+            Map(app);
+            if (precedesRouting)
+                app.UseRouting();
+        });
         await OverfillAsync();
 
         foreach (string path in (string[])["/debug/memory", "/debug/memory/json", "/health", "/renamed", "/drain/7"])
@@ -83,7 +80,11 @@ public sealed class AdmissionTests : HostTest
     {
         var app = new ApplicationBuilder(new ServiceCollection().BuildServiceProvider());
 
-        Assert.Contains("AddMemTrace", Assert.Throws<InvalidOperationException>(app.UseMemTrace).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "AddMemTrace",
+            Assert.Throws<InvalidOperationException>(app.UseMemTrace).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -119,7 +120,12 @@ public sealed class AdmissionTests : HostTest
         Assert.Equal(watchesServices, Root.TotalBytes > 0);
 
         FakeLogRecord[] Refusals() =>
-            [.. App.Services.GetFakeLogCollector().GetSnapshot().Where(line => line is { Category: "MemTrace", Id.Id: >= 23 })];
+            [
+                .. App
+                    .Services.GetFakeLogCollector()
+                    .GetSnapshot()
+                    .Where(line => line is { Category: "MemTrace", Id.Id: >= 23 }),
+            ];
     }
 
     [Fact]
@@ -135,7 +141,10 @@ public sealed class AdmissionTests : HostTest
 
             HealthReport health = await App.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Token);
 
-            Assert.Equal((HealthStatus.Degraded, HttpStatusCode.ServiceUnavailable), (health.Status, await StatusAsync("/work")));
+            Assert.Equal(
+                (HealthStatus.Degraded, HttpStatusCode.ServiceUnavailable),
+                (health.Status, await StatusAsync("/work"))
+            );
             Assert.Equal(
                 ["Container", "Heap", "Trace"],
                 (await ReportAsync())["measures"]!.AsArray().Select(measure => (string?)measure!["kind"])

@@ -33,7 +33,10 @@ public sealed class PageAccessTests : HostTest
             (HttpStatusCode status, string body) = await GetAsync(path, header, value);
 
             Assert.Equal(isLocal ? HttpStatusCode.OK : HttpStatusCode.Forbidden, status);
-            Assert.Equal(!isLocal, body.Contains("RequireAuthorization() or AllowAnonymous()", StringComparison.Ordinal));
+            Assert.Equal(
+                !isLocal,
+                body.Contains("RequireAuthorization() or AllowAnonymous()", StringComparison.Ordinal)
+            );
         }
     }
 
@@ -59,7 +62,9 @@ public sealed class PageAccessTests : HostTest
     [InlineData("guest", HttpStatusCode.Forbidden)]
     public async Task FallbackPolicy_Decides_EvenIfNoMiddlewareAppliesIt(string role, HttpStatusCode expected)
     {
-        Builder.Services.AddAuthorizationCore(options => options.FallbackPolicy = new AuthorizationPolicyBuilder().RequireRole("admin").Build());
+        Builder.Services.AddAuthorizationCore(options =>
+            options.FallbackPolicy = new AuthorizationPolicyBuilder().RequireRole("admin").Build()
+        );
         await StartWithAsync(app =>
         {
             // The application would otherwise add that middleware by itself.

@@ -44,7 +44,9 @@ public sealed class ServiceWatchTests : HostTest
     [InlineData(false)]
     public async Task WatchedServices_ReachALimit_UnlessThatIsTurnedOff(bool limits)
     {
-        await StartAsync($"WatchesServices=true TraceLimit=4MiB RequestsCollections=false {(limits ? "" : "LimitsWatchedBytes=false")}");
+        await StartAsync(
+            $"WatchesServices=true TraceLimit=4MiB RequestsCollections=false {(limits ? "" : "LimitsWatchedBytes=false")}"
+        );
         Outbox.Add(Size);
         Root.Measure();
         MemoryPressure pressure = App.Services.GetRequiredService<MemoryPressure>();

@@ -20,7 +20,9 @@ internal static class FloodTable
     public static async Task<bool> PrintAsync(string[] names)
     {
         Store[] stores = names is [] ? Enum.GetValues<Store>() : [.. names.Select(Enum.Parse<Store>)];
-        Console.WriteLine("| Collector | Store | Bytes | Served | Refused | Failed | Out of memory | Resumes after, s |");
+        Console.WriteLine(
+            "| Collector | Store | Bytes | Served | Refused | Failed | Out of memory | Resumes after, s |"
+        );
         Console.WriteLine("|---|---|---:|---:|---:|---:|---:|---:|");
         bool holds = true;
         foreach (CollectorKind collector in Enum.GetValues<CollectorKind>())

@@ -27,7 +27,12 @@ internal static class HealthyTable
     {
         List<(Run Plain, Run Guarded)> pairs = [];
         for (int count = 0; count < Pairs; count++)
-            pairs.Add((await RunAsync(collector, percent, isGuarded: false), await RunAsync(collector, percent, isGuarded: true)));
+            pairs.Add(
+                (
+                    await RunAsync(collector, percent, isGuarded: false),
+                    await RunAsync(collector, percent, isGuarded: true)
+                )
+            );
 
         double[] ratios = [.. pairs.Select(pair => pair.Guarded.Microseconds / pair.Plain.Microseconds).Order()];
         double plain = pairs.Average(pair => pair.Plain.Microseconds);
@@ -46,7 +51,10 @@ internal static class HealthyTable
         ServerFigures before = await server.ReadFiguresAsync();
         Answers answers = await server.LoadAsync("/work", Requests, MaxSeconds);
         TimeSpan cpu = (await server.ReadFiguresAsync()).Cpu - before.Cpu;
-        return new(cpu.TotalMicroseconds / answers.Served, first.Refused + first.Failed + answers.Refused + answers.Failed);
+        return new(
+            cpu.TotalMicroseconds / answers.Served,
+            first.Refused + first.Failed + answers.Refused + answers.Failed
+        );
     }
 
     /// <param name="Microseconds">The server's CPU time for each request that it has served.</param>

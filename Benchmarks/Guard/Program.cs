@@ -22,6 +22,8 @@ switch (args)
         await Server.RunAsync(bool.Parse(isGuarded));
         return 0;
     default:
-        Console.Error.WriteLine("Choose a table, or none for all: 'floods' with optional stores, 'healthy', 'cache' or 'middleware'.");
+        Console.Error.WriteLine(
+            "Choose a table, or none for all: 'floods' with optional stores, 'healthy', 'cache' or 'middleware'."
+        );
         return 2;
 }

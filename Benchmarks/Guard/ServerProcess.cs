@@ -74,9 +74,9 @@ internal sealed class ServerProcess : IDisposable
             {
                 HttpStatusCode? status = await GetAsync(path);
                 Interlocked.Increment(
-                    ref status == HttpStatusCode.OK ? ref served
-                    : ref status == HttpStatusCode.ServiceUnavailable ? ref refused
-                    : ref failed
+                    ref status == HttpStatusCode.OK
+                        ? ref served
+                        : ref status == HttpStatusCode.ServiceUnavailable ? ref refused : ref failed
                 );
             }
         }

@@ -43,7 +43,11 @@ public sealed class HybridCacheTests : HostTest
     public async Task IfItIsAddedLate_OnlyItsOwnSecondLevelFailsTheStart(bool isInMemory)
     {
         Builder.Services.AddTracedMemoryCache().AddDistributedMemoryCache();
-        Builder.Services.AddKeyedSingleton(typeof(IDistributedCache), "second", isInMemory ? typeof(MemoryDistributedCache) : typeof(RemoteCache));
+        Builder.Services.AddKeyedSingleton(
+            typeof(IDistributedCache),
+            "second",
+            isInMemory ? typeof(MemoryDistributedCache) : typeof(RemoteCache)
+        );
         Builder.Services.AddKeyedHybridCache("hybrid", options => options.DistributedCacheServiceKey = "second");
 
         Exception? failure = await Record.ExceptionAsync(() => StartAsync());

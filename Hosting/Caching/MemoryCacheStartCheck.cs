@@ -5,7 +5,8 @@ using Microsoft.Extensions.Hosting;
 namespace MemTrace.Hosting;
 
 /// <summary>Stops the start of a host whose later registrations replace the traced cache, or would serve expired values beside it.</summary>
-internal sealed class MemoryCacheStartCheck(IServiceScopeFactory scopes, MemoryCacheRegistration registration) : IHostedService
+internal sealed class MemoryCacheStartCheck(IServiceScopeFactory scopes, MemoryCacheRegistration registration)
+    : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {

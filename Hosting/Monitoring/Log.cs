@@ -199,7 +199,11 @@ internal static partial class Log
     )]
     public static partial void HeapUnseen(this ILogger logger, long outsideBytes, long liveBytes);
 
-    [LoggerMessage(23, LogLevel.Warning, "Requests or cache entries are refused, because a limit on memory lacks room.")]
+    [LoggerMessage(
+        23,
+        LogLevel.Warning,
+        "Requests or cache entries are refused, because a limit on memory lacks room."
+    )]
     public static partial void RefusalsBegan(this ILogger logger);
 
     [LoggerMessage(
@@ -210,7 +214,11 @@ internal static partial class Log
     )]
     public static partial void LargestHolders(this ILogger logger, string holders, long heldBytes);
 
-    [LoggerMessage(25, LogLevel.Warning, "The largest holders are unknown. {Reason} Run 'memtrace measure' to see them.")]
+    [LoggerMessage(
+        25,
+        LogLevel.Warning,
+        "The largest holders are unknown. {Reason} Run 'memtrace measure' to see them."
+    )]
     public static partial void HoldersUnknown(this ILogger logger, string reason);
 
     [LoggerMessage(26, LogLevel.Information, "Memory has room again, and nothing is refused. Refusals: {Refusals}.")]

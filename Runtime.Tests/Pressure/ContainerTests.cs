@@ -66,14 +66,20 @@ public sealed class ContainerTests : IDisposable
             Beside(Container(used: 1, limit: long.MaxValue), new()),
         ];
 
-        Assert.All(pressures, pressure => Assert.Equal((MemoryPressureLevel.Normal, 2), (pressure.Check(), pressure.Measures.Count)));
+        Assert.All(pressures, pressure =>
+            Assert.Equal((MemoryPressureLevel.Normal, 2), (pressure.Check(), pressure.Measures.Count))
+        );
     }
 
     [Theory]
     [InlineData(920, false, true)]
     [InlineData(920, true, false)]
     [InlineData(960, true, true)]
-    public void FreedMemory_IsReturnedByABlockingCollection_UnderLowLatencyOnlyForLackOfRoom(long used, bool prefersLowLatency, bool blocks)
+    public void FreedMemory_IsReturnedByABlockingCollection_UnderLowLatencyOnlyForLackOfRoom(
+        long used,
+        bool prefersLowLatency,
+        bool blocks
+    )
     {
         var heap = new SimulatedHeap { PrefersLowLatency = prefersLowLatency };
         heap.AddGarbage(500);

@@ -215,7 +215,9 @@ public sealed class DeadOwnerTests : MeasuringTest
     }
 
     private MemoryPressure NewPressure(IMemoryUsageSource? source = null, MemoryTrace? trace = null) =>
-        new(source ?? new TraceMemoryUsage(Root), new() { Trace = trace }, ManagedHeap.Instance, () => Volatile.Read(ref _now));
+        new(source ?? new TraceMemoryUsage(Root), new() { Trace = trace }, ManagedHeap.Instance, () =>
+            Volatile.Read(ref _now)
+        );
 
     private UserCache NewCache(MemoryPressure pressure, int blocks)
     {

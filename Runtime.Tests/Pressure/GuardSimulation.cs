@@ -229,6 +229,6 @@ internal sealed class GuardSimulation : IDisposable
     private void Write(string name, long bytes)
     {
         using FileStream file = File.OpenWrite(Path.Combine(_group!.FullName, name));
-        file.Write(Encoding.ASCII.GetBytes($"{bytes,20}"));
+        file.Write(Encoding.ASCII.GetBytes($"{bytes, 20}"));
     }
 }

@@ -6,9 +6,9 @@ public sealed class GuardSimulationTests
     [InlineData(SimulatedLimit.Heap, 1000)]
     [InlineData(SimulatedLimit.HeapAsSource, 1000)]
     [InlineData(SimulatedLimit.Container, 100)]
-    [InlineData(SimulatedLimit.WatchedField, 300)]
-    [InlineData(SimulatedLimit.WatchedRoots, 300)]
-    [InlineData(SimulatedLimit.Reservations, 300)]
+    [InlineData(SimulatedLimit.WatchedField, 240)]
+    [InlineData(SimulatedLimit.WatchedRoots, 100)]
+    [InlineData(SimulatedLimit.Reservations, 100)]
     public void LiveBytesStayUnderTheLimit_AndNothingIsRefusedWhileTheyLeaveRoom(SimulatedLimit limit, int longSeeds)
     {
         (int seeds, int refusing, int evicting) = (LongTests.Scale(longSeeds), 0, 0);

@@ -43,7 +43,14 @@ public sealed class HeapGuardTests
     [Fact]
     public void MarksForABudget_DoNotApplyToTheHeap()
     {
-        _pressure = NewPressure(new() { LowMark = 0.3, NearHighMark = 0.4, HighMark = 0.5 });
+        _pressure = NewPressure(
+            new()
+            {
+                LowMark = 0.3,
+                NearHighMark = 0.4,
+                HighMark = 0.5,
+            }
+        );
         _cache.Add(600);
 
         Assert.Equal((MemoryPressureLevel.Normal, 600), (_pressure.Check(), _cache.EvictableBytes));

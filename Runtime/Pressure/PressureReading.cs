@@ -9,7 +9,9 @@ internal sealed class PressureReading
     {
         (MemoryMeasure Measure, MemoryPressureLevel Level)[] all =
         [
-            .. limits.Zip(usages, (limit, usage) => (new MemoryMeasure(limit.Kind, usage.KeptBytes, usage.LimitBytes), limit.Marks.LevelOf(usage))),
+            .. limits.Zip(usages, (limit, usage) =>
+                (new MemoryMeasure(limit.Kind, usage.KeptBytes, usage.LimitBytes), limit.Marks.LevelOf(usage))
+            ),
         ];
         (Source, Level) = (all[0].Measure, all.Max(one => one.Level));
         Measures = [.. all.OrderByDescending(one => (one.Level, one.Measure.Fullness)).Select(one => one.Measure)];

@@ -37,7 +37,9 @@ internal sealed class ReadingBudget
 
     /// <summary>How many objects may be marked by identity.</summary>
     public int MaxByIdentity =>
-        int.CreateSaturating(Math.Min(FixedBytes / 2 + _liveBytes / ShareOfHeapForMarks, _halfOfRoom / 2) / IdentityMarks.BytesPerObject);
+        int.CreateSaturating(
+            Math.Min(FixedBytes / 2 + _liveBytes / ShareOfHeapForMarks, _halfOfRoom / 2) / IdentityMarks.BytesPerObject
+        );
 
     /// <summary>Leaves out what was allocated to describe a type. That happens once in a process.</summary>
     public void Excuse(long allocatedBytes) => _excusedBytes += allocatedBytes;

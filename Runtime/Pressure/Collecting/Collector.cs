@@ -39,8 +39,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
 
     /// <summary>Runs a full collection and then reads the trees, which takes the bytes of dead owners out of them.</summary>
     /// <returns>Whether it has begun.</returns>
-    public bool TryCollectAndRead(TreeSamplers[] trees) =>
-        MayCollect && _reading.TryRun(trees, TryCollectFully);
+    public bool TryCollectAndRead(TreeSamplers[] trees) => MayCollect && _reading.TryRun(trees, TryCollectFully);
 
     private bool Run(Limit limit, Demand demand, bool isAfterEviction, ref Usage usage)
     {

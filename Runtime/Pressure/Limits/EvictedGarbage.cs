@@ -9,10 +9,12 @@ internal sealed class EvictedGarbage(IHeap heap)
 {
     private volatile Evictions _last = new(Bytes: 0, RecentBytes: 0, AfterCollection: 0);
 
-    public long Bytes => _last is { Bytes: > 0 } last && heap.LastFullCollection <= last.AfterCollection ? last.Bytes : 0;
+    public long Bytes =>
+        _last is { Bytes: > 0 } last && heap.LastFullCollection <= last.AfterCollection ? last.Bytes : 0;
 
     /// <summary>The part that was evicted since the last collection of any kind.</summary>
-    public long UncollectedBytes => _last is var last && heap.Collections == last.AfterCollection ? last.RecentBytes : 0;
+    public long UncollectedBytes =>
+        _last is var last && heap.Collections == last.AfterCollection ? last.RecentBytes : 0;
 
     /// <summary>The rest, which a young collection may have freed.</summary>
     public long DoubtfulBytes => Bytes - UncollectedBytes;

@@ -11,7 +11,10 @@ internal static class LimitList
         [
             source switch
             {
-                TraceMemoryUsage trace => new TraceLimit(trace.Trace, options.LimitBytes ?? trace.BudgetBytes, heap) { Marks = marks },
+                TraceMemoryUsage trace => new TraceLimit(trace.Trace, options.LimitBytes ?? trace.BudgetBytes, heap)
+                {
+                    Marks = marks,
+                },
                 GarbageCollectorMemoryUsage => new HeapLimit(collector, options.LimitBytes) { Marks = marks },
                 _ => new SourceLimit(source, options.LimitBytes, heap) { Marks = marks },
             },

@@ -66,7 +66,9 @@ internal sealed class HeapGrowth
     {
         Baseline last = _baseline;
         long byAllocation = Saturating.Add(Math.Min(countedBytes, last.CountedBytes), AllocatedSince(last));
-        return byAllocation <= countedBytes ? countedBytes : Math.Clamp(EstimateByHeap(last), countedBytes, byAllocation);
+        return byAllocation <= countedBytes
+            ? countedBytes
+            : Math.Clamp(EstimateByHeap(last), countedBytes, byAllocation);
     }
 
     private long EstimateByHeap(Baseline last)

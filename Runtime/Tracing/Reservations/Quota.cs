@@ -62,7 +62,11 @@ internal sealed class Quota
     /// <summary>False if the bytes do not fit beside what the heap has kept since the last reading. It may be called under any lock but a quota's gate.</summary>
     public bool HeapHasRoomFor(long bytes)
     {
-        if (Node.LimitedGrowth is not { } growth || LimitBytes is not { } limit || bytes <= limit - growth.ReadUpperBound())
+        if (
+            Node.LimitedGrowth is not { } growth
+            || LimitBytes is not { } limit
+            || bytes <= limit - growth.ReadUpperBound()
+        )
             return true;
 
         long counted = Counter.ReadUsedBytes();
