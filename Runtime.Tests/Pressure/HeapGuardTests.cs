@@ -41,6 +41,16 @@ public sealed class HeapGuardTests
     }
 
     [Fact]
+    public void GarbageOfOtherThreads_DoesNotMakeACollectionLookVain()
+    {
+        KeepOld(850);
+        _heap.AddGarbage(_heap.GarbageAfterCollection = 60);
+
+        Assert.Equal((false, false), (_pressure.MustReject(0), _pressure.MustReject(0)));
+        Assert.Equal([Generation0, Generation0], _heap.Requested);
+    }
+
+    [Fact]
     public void MarksForABudget_DoNotApplyToTheHeap()
     {
         _pressure = NewPressure(

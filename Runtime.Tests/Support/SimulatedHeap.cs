@@ -31,6 +31,9 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     /// <summary>The collections that MemTrace has started.</summary>
     public List<CollectionKind> Requested { get; } = [];
 
+    /// <summary>The garbage that other threads allocate right after each of those collections.</summary>
+    public long GarbageAfterCollection { get; set; }
+
     /// <summary>Called when <see cref="CommittedBytes"/> has changed.</summary>
     public Action? Committed { get; set; }
 
@@ -54,6 +57,7 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
         CollectByItself(isFull: kind > CollectionKind.Generation1);
         if (kind == CollectionKind.Decommitting)
             Commit(Bytes);
+        AddGarbage(GarbageAfterCollection);
     }
 
     public void CollectByItself(bool isFull)

@@ -120,6 +120,9 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
         // Caches that fill the memory by themselves leave too little garbage to look for.
         bool isFullOfCaches = limit.Node is null && evictable >= limit.Marks.NearHighBytes(usage);
         bool isAllAlive = isFullOfCaches || collector.TryCollect(limit, demand, ref usage);
+        if (demand.IsMetBy(usage))
+            return usage;
+
         if (!isAllAlive && usage.KeptBytes < usage.UsedBytes)
         {
             // Nothing is evicted for bytes that may be garbage. To free the evicted ones can show that they are not.

@@ -54,7 +54,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
             if (!hasRun)
                 break;
 
-            (hasCollected, usage) = (true, limit.Read());
+            (hasCollected, usage) = (true, limit.ReadAfterCollection());
             if (demand.IsMetBy(usage))
             {
                 limit.Pause.End();

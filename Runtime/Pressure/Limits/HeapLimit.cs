@@ -10,6 +10,13 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
 
     protected override bool RestsOnACount => false;
 
+    // Other threads may have filled the room with new garbage already.
+    public override Usage ReadAfterCollection()
+    {
+        Usage usage = Read();
+        return usage.With(usage.KeptBytes);
+    }
+
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)
     {
         // So near its own limit, the collector would soon block by itself. Freed regions that stay committed can fail an allocation.

@@ -35,6 +35,9 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     /// <summary>The usage now, without evicted bytes that it certainly still shows.</summary>
     public Usage Read() => ShowsEvictedBytes ? ReadUsage().Without(Evicted.UncollectedBytes) : ReadUsage();
 
+    /// <summary>The usage that tells whether a collection has made room.</summary>
+    public virtual Usage ReadAfterCollection() => Read();
+
     /// <summary>Also leaves out the evicted bytes that it may still show, so that they cause no second eviction.</summary>
     public Usage WithoutDoubtfulBytes(Usage usage) => ShowsEvictedBytes ? usage.Without(Evicted.DoubtfulBytes) : usage;
 

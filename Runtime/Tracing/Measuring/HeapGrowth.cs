@@ -48,7 +48,7 @@ internal sealed class HeapGrowth
             else if (_outsideBytes > start.Heap.Bytes - countedBytes)
                 _outsideBytes = start.Heap.Bytes - countedBytes;
 
-            long known = Math.Max(walkedBytes, countedBytes + _outsideBytes ?? 0);
+            long known = Math.Max(walkedBytes, (countedBytes + _outsideBytes) ?? 0);
             HeapMark mark = start with { AllocatedBytes = start.AllocatedBytes + ownBytes };
             _baseline = new Baseline(reading.Number, mark, walkedBytes, countedBytes, known);
         }
