@@ -16,8 +16,9 @@ public sealed partial class GuideTests(InstalledTool tool)
 
     /// <summary>The collector's own figure is the truth, and only the server can ask for it.</summary>
     private const string Probes = """
-        app.MapGet("/id", () => Environment.ProcessId);
-        app.MapGet("/live", () =>
+        var probes = app.MapGroup("").DisableRateLimiting();
+        probes.MapGet("/id", () => Environment.ProcessId);
+        probes.MapGet("/live", () =>
         {
             // Garbage that waits for a finalizer is promoted too.
             GC.Collect();
@@ -25,12 +26,12 @@ public sealed partial class GuideTests(InstalledTool tool)
             GC.Collect();
             return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
         });
-        app.MapGet("/trace", () =>
+        probes.MapGet("/trace", () =>
         {
             MemTrace.MemoryTrace.Default.Measure();
             return MemTrace.MemoryTrace.Default.TotalBytes;
         });
-        app.MapGet("/trace/{node}", (string node) =>
+        probes.MapGet("/trace/{node}", (string node) =>
         {
             MemTrace.MemoryTrace.Default.Measure();
             return MemTrace.MemoryTrace.Default.Child(node).TotalBytes;
