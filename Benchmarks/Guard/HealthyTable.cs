@@ -8,15 +8,18 @@ internal static class HealthyTable
     private const int Requests = 30_000;
     private const int MaxSeconds = 30;
 
+    /// <param name="percents">The shares of the heap that are alive.</param>
     /// <returns>Whether the guarded server has served every request.</returns>
-    public static async Task<bool> PrintAsync()
+    public static async Task<bool> PrintAsync(int[] percents)
     {
-        Console.WriteLine("| Collector | Live, % | Not served | Without MemTrace, µs of CPU | Median ratio | Range |");
-        Console.WriteLine("|---|---:|---:|---:|---:|---:|");
+        Console.WriteLine(
+            "| Collector | Live, % | Refused | Failed | Without MemTrace, µs of CPU | Median ratio | Range |"
+        );
+        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
         int notServed = 0;
         foreach (CollectorKind collector in Enum.GetValues<CollectorKind>())
         {
-            foreach (int percent in (int[])[50, 70, 85])
+            foreach (int percent in percents is [] ? [50, 70, 85] : percents)
                 notServed += await PrintRowAsync(collector, percent);
         }
 
@@ -36,11 +39,11 @@ internal static class HealthyTable
 
         double[] ratios = [.. pairs.Select(pair => pair.Guarded.Microseconds / pair.Plain.Microseconds).Order()];
         double plain = pairs.Average(pair => pair.Plain.Microseconds);
-        int notServed = pairs.Sum(pair => pair.Guarded.NotServed);
+        (int refused, int failed) = (pairs.Sum(pair => pair.Guarded.Refused), pairs.Sum(pair => pair.Guarded.Failed));
         Console.WriteLine(
-            $"| {collector} | {percent} | {notServed} | {plain:F0} | {ratios[Pairs / 2]:F2} | {ratios[0]:F2} to {ratios[^1]:F2} |"
+            $"| {collector} | {percent} | {refused} | {failed} | {plain:F0} | {ratios[Pairs / 2]:F2} | {ratios[0]:F2} to {ratios[^1]:F2} |"
         );
-        return notServed;
+        return refused + failed;
     }
 
     private static async Task<Run> RunAsync(CollectorKind collector, int percent, bool isGuarded)
@@ -53,11 +56,11 @@ internal static class HealthyTable
         TimeSpan cpu = (await server.ReadFiguresAsync()).Cpu - before.Cpu;
         return new(
             cpu.TotalMicroseconds / answers.Served,
-            first.Refused + first.Failed + answers.Refused + answers.Failed
+            first.Refused + answers.Refused,
+            first.Failed + answers.Failed
         );
     }
 
-    /// <param name="Microseconds">The server's CPU time for each request that it has served.</param>
-    /// <param name="NotServed">The requests that were refused or have failed.</param>
-    private sealed record Run(double Microseconds, int NotServed);
+    // The microseconds are the server's CPU time for each request that it has served.
+    private sealed record Run(double Microseconds, int Refused, int Failed);
 }

@@ -4,14 +4,14 @@ switch (args)
 {
     case []:
         bool hasSurvived = await FloodTable.PrintAsync([]);
-        bool hasServed = await HealthyTable.PrintAsync();
+        bool hasServed = await HealthyTable.PrintAsync([]);
         await CacheTable.PrintAsync();
         MiddlewareTable.Print();
         return hasSurvived && hasServed ? 0 : 1;
     case ["floods", .. string[] stores]:
         return await FloodTable.PrintAsync(stores) ? 0 : 1;
-    case ["healthy"]:
-        return await HealthyTable.PrintAsync() ? 0 : 1;
+    case ["healthy", .. string[] percents]:
+        return await HealthyTable.PrintAsync(Array.ConvertAll(percents, int.Parse)) ? 0 : 1;
     case ["cache"]:
         await CacheTable.PrintAsync();
         return 0;
@@ -23,7 +23,7 @@ switch (args)
         return 0;
     default:
         Console.Error.WriteLine(
-            "Choose a table, or none for all: 'floods' with optional stores, 'healthy', 'cache' or 'middleware'."
+            "Choose a table, or none for all: 'floods' with optional stores, 'healthy' with optional percentages, 'cache' or 'middleware'."
         );
         return 2;
 }

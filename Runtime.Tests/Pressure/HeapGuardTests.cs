@@ -1,3 +1,4 @@
+using MemTrace.Tests.Eviction;
 using MemTrace.Tests.Support;
 using static MemTrace.CollectionKind;
 
@@ -136,8 +137,7 @@ public sealed class HeapGuardTests
     [Theory]
     [InlineData(100, 500)]
     [InlineData(1000, 4000)]
-    [InlineData(2000, 5000)]
-    [InlineData(9000, 9000)]
+    [InlineData(9000, 5000)]
     public void LongerCollection_HasALongerPause(long work, long length)
     {
         var pause = new CollectionPause();
@@ -175,6 +175,26 @@ public sealed class HeapGuardTests
             Assert.InRange(_root.TotalBytes, 0, 400);
             _now += 10;
         }
+    }
+
+    [Fact]
+    public void EvictionThatWaitsForAnotherRequest_HoldsItUpOnlyForAWhile()
+    {
+        bool? isRefused = null;
+        var cache = new UserCache(_root, 200);
+        cache.OnEvict = bytes =>
+        {
+            Assert.True(_pressure.MustReject(1));
+            _now += 5000;
+            var other = new Thread(() => isRefused = _pressure.MustReject(0));
+            other.Start();
+            other.Join();
+            return bytes;
+        };
+        _pressure.Register(cache);
+        _root.LimitBytes = 100;
+
+        Assert.Equal((false, true), (_pressure.MustReject(0), isRefused));
     }
 
     [Fact]

@@ -9,7 +9,9 @@ internal sealed class BoundedLock(Func<long> clock)
     private const int PollMilliseconds = 100;
 
     private readonly object _monitor = new();
-    private long _enteredAt;
+
+    // The largest number while it is unknown.
+    private long _enteredAt = long.MaxValue;
 
     /// <summary>Returns false if this thread is already inside, or another has been for too long.</summary>
     public bool TryEnter()
@@ -27,5 +29,9 @@ internal sealed class BoundedLock(Func<long> clock)
         return true;
     }
 
-    public void Exit() => Monitor.Exit(_monitor);
+    public void Exit()
+    {
+        Volatile.Write(ref _enteredAt, long.MaxValue);
+        Monitor.Exit(_monitor);
+    }
 }

@@ -7,7 +7,7 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class CollectionPause
 {
-    // While something depends on them, they take about a fifth of the time.
+    // While something depends on them, they take about a fifth of the time, but service must resume soon after a drain.
     private const int PauseToWorkRatio = 4;
     private const long MinUrgentPause = 500;
     private const long MaxUrgentPause = 5000;
@@ -29,8 +29,7 @@ internal sealed class CollectionPause
     /// <param name="spareBytes">The room that they have left beyond the margin.</param>
     public void Begin(long startedAt, long now, long spareBytes = -1)
     {
-        long work = now - startedAt;
-        long urgent = Math.Max(work, Math.Clamp(PauseToWorkRatio * work, MinUrgentPause, MaxUrgentPause));
+        long urgent = Math.Clamp(PauseToWorkRatio * (now - startedAt), MinUrgentPause, MaxUrgentPause);
         long idle = Math.Max(urgent, Math.Clamp(2 * (_pause?.IdleLength ?? 0), MinIdlePause, MaxIdlePause));
         _pause = new Pause(now, urgent, idle, spareBytes);
     }
