@@ -119,6 +119,17 @@ public sealed class HeapGuardTests
     }
 
     [Fact]
+    public void HeapThatIsFoundAliveWithinItsMargin_AdmitsNoMore()
+    {
+        KeepOld(880);
+        Assert.False(_pressure.MustReject(0));
+
+        _pressure.Check();
+
+        Assert.True(_pressure.MustReject(0));
+    }
+
+    [Fact]
     public void WithoutRequests_CollectionsThatDoNotHelpBecomeRare_ButNeverStop()
     {
         KeepOld(910);
@@ -181,7 +192,7 @@ public sealed class HeapGuardTests
     public void EvictionThatWaitsForAnotherRequest_HoldsItUpOnlyForAWhile()
     {
         bool? isRefused = null;
-        var cache = new UserCache(_root, 200);
+        var cache = new UserCache(_root.Child("cache"), 200);
         cache.OnEvict = bytes =>
         {
             Assert.True(_pressure.MustReject(1));

@@ -18,6 +18,9 @@ internal sealed class CollectionPause
 
     private volatile Pause? _pause;
 
+    /// <summary>Whether the last collection has left less than the margin.</summary>
+    public bool LacksMargin => _pause is { SpareBytes: < 0 };
+
     public bool IsOver(long now, bool isUrgent) =>
         _pause is not { } pause || now - pause.StartedAt >= (isUrgent ? pause.UrgentLength : pause.IdleLength);
 

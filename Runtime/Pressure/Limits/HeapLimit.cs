@@ -39,6 +39,12 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
 
         // Without a collection to tell, new bytes are not held against a request.
         long used = collector.MayCollect ? heap.Bytes : kept;
-        return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShare, optionBytes) with { KeptBytes = kept };
+
+        // A table that has failed to grow in a full heap tries again with each request, and takes all other threads' room meanwhile.
+        return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShare, optionBytes) with
+        {
+            KeptBytes = kept,
+            KeepsMarginFree = Pause.LacksMargin,
+        };
     }
 }

@@ -48,10 +48,8 @@ internal sealed class SourceLimit(IMemoryUsageSource source, long? optionBytes, 
     private bool IsWorthDecommitting(Demand demand)
     {
         (Usage usage, HeapFigures heap) = (Read(), Heap.Read());
-        (long free, long missing) = (heap.CommittedBytes - heap.Bytes, demand.Bytes - usage.SpareBytes);
-        return missing > 0
-            ? free >= Math.Min(missing, usage.MarginBytes)
-            : free > usage.MarginBytes && !Heap.PrefersLowLatency;
+        long free = heap.CommittedBytes - heap.Bytes;
+        return demand.Bytes > usage.SpareBytes ? free > 0 : free > usage.MarginBytes && !Heap.PrefersLowLatency;
     }
 
     private MemoryUsage ReadOrRepeat()

@@ -19,10 +19,13 @@ internal readonly record struct Usage(long UsedBytes, long LimitBytes)
     /// <summary>The least room that is worth a collection.</summary>
     public long MarginBytes => HasGarbage && LimitBytes != long.MaxValue ? CeilingBytes / CeilingToMarginRatio : 0;
 
-    public long RoomBytes => CeilingBytes - UsedBytes;
+    /// <summary>Whether requests may not use the margin.</summary>
+    public bool KeepsMarginFree { get; init; }
+
+    public long RoomBytes => KeepsMarginFree ? SpareBytes : CeilingBytes - UsedBytes;
 
     /// <summary>The room beyond the margin.</summary>
-    public long SpareBytes => RoomBytes - MarginBytes;
+    public long SpareBytes => CeilingBytes - UsedBytes - MarginBytes;
 
     /// <summary>A usage under a limit that the collector or the kernel enforces. An option can only lower that.</summary>
     public static Usage UnderEnforced(MemoryUsage enforced, double ceilingShare, long? optionBytes) =>
