@@ -47,6 +47,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
         bool hasCollected = false;
         foreach (CollectionKind kind in limit.ChooseCollections(demand, isAfterEviction))
         {
+            long allocatedBefore = heap.AllocatedBytes;
             bool hasRun =
                 kind == CollectionKind.WithReading
                     ? TryCollectAndRead([limit.Node!.EnsureTree().Samplers!])
@@ -54,7 +55,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
             if (!hasRun)
                 break;
 
-            (hasCollected, usage) = (true, limit.ReadAfterCollection());
+            (hasCollected, usage) = (true, limit.ReadAfterCollection(heap.AllocatedBytes - allocatedBefore));
             if (demand.IsMetBy(usage))
             {
                 limit.Pause.End();

@@ -10,11 +10,11 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
 
     protected override bool RestsOnACount => false;
 
-    // Other threads may have filled the room with new garbage already.
-    public override Usage ReadAfterCollection()
+    // Other threads may have filled the room with new garbage already. The kept bytes alone can be those of an earlier collection.
+    public override Usage ReadAfterCollection(long newBytes)
     {
         Usage usage = Read();
-        return usage.With(usage.KeptBytes);
+        return usage.With(Math.Max(usage.KeptBytes, usage.UsedBytes - newBytes));
     }
 
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)

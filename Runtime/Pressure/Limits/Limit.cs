@@ -36,7 +36,8 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     public Usage Read() => ShowsEvictedBytes ? ReadUsage().Without(Evicted.UncollectedBytes) : ReadUsage();
 
     /// <summary>The usage that tells whether a collection has made room.</summary>
-    public virtual Usage ReadAfterCollection() => Read();
+    /// <param name="newBytes">What was allocated since it began.</param>
+    public virtual Usage ReadAfterCollection(long newBytes) => Read();
 
     /// <summary>Also leaves out the evicted bytes that it may still show, so that they cause no second eviction.</summary>
     public Usage WithoutDoubtfulBytes(Usage usage) => ShowsEvictedBytes ? usage.Without(Evicted.DoubtfulBytes) : usage;
