@@ -6,15 +6,17 @@ namespace MemTrace.Hosting.Tests;
 /// <summary>What a test is told about a <see cref="MemoryCache"/>.</summary>
 public sealed class MemoryCacheRowTests : HostTest
 {
-    /// <summary>The cache passes 1 MB in the second half of the runs, and gets a row of its own.</summary>
-    [Fact]
-    public async Task LeakInAServiceOfTheFramework_IsNamed()
+    /// <summary>A single recount names a service from 1 MB on, which only the larger values reach.</summary>
+    [Theory]
+    [InlineData(200)]
+    [InlineData(10_000)]
+    public async Task LeakInAServiceOfTheFramework_IsNamed(int bytes)
     {
         Builder.Services.AddMemoryCache();
         await StartAsync();
         IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
 
-        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[10_000]), App.Services);
+        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[bytes]), App.Services);
 
         Assert.Matches(
             @"^MemoryCache grows by [\d,]+ bytes with each run: 1 Byte\[\], 1 CacheEntry",

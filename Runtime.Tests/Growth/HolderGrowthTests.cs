@@ -188,23 +188,6 @@ public sealed class HolderGrowthTests : MeasuringTest
     }
 
     [Fact]
-    public void Service_KeepsOneName_WhenItOutgrowsTheLibraries()
-    {
-        int[] runs = [12, 32, 64, 128];
-        var history = new RowHistory(runs);
-        foreach (int count in runs)
-        {
-            CensusEntry entry = new("MemoryCache", IsService: true, typeof(byte[]), count, count * 10_000);
-            history.Add(new(new HeldMemory(1, []), default, GaugeFindings.None, [], [entry]));
-        }
-
-        Assert.Equal(
-            "MemoryCache grows by 10,000 bytes with each run: 1 Byte[].",
-            Assert.Single(history.FindGrowth()).ToString()
-        );
-    }
-
-    [Fact]
     public void Message_NamesEightTypes()
     {
         List<object> all = [];

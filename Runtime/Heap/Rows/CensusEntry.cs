@@ -1,8 +1,7 @@
 namespace MemTrace;
 
 /// <summary>Some objects of one type in one row. A census may have several entries for a row and a type, which add up.</summary>
-/// <param name="Row">The name of the row.</param>
-/// <param name="IsService">Whether the row is a service of the framework, which is a part of <c>libraries</c> while it is small.</param>
+/// <param name="Row">The name of the row. A service of the framework has its own, however small it is.</param>
 /// <param name="Type">Their type.</param>
 /// <param name="Count">How many they are.</param>
 /// <param name="Bytes">Their own heap bytes.</param>
@@ -10,7 +9,6 @@ namespace MemTrace;
 /// <param name="SpareBytes">The unused capacity that the row's collections have in arrays of this type.</param>
 internal readonly record struct CensusEntry(
     string Row,
-    bool IsService,
     Type Type,
     long Count = 0,
     long Bytes = 0,

@@ -4,7 +4,7 @@ namespace MemTrace;
 internal static class RowBuilder
 {
     // A host has hundreds of small services.
-    public const long SmallestServiceRow = 1_000_000;
+    private const long SmallestServiceRow = 1_000_000;
     private const int TypesInARow = 3;
 
     private static readonly Label s_unnamed = new(HolderNames.Libraries, NamedBy.Nothing, HasBuffers: true);
@@ -48,15 +48,12 @@ internal static class RowBuilder
         List<CensusEntry> census = [];
         foreach ((Region region, Label label, _) in NameParts(regions).Where(part => !part.Label.IsOfDouble))
         {
-            bool isService = label.NamedBy == NamedBy.Service;
             foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
             {
                 Type type = tally.Type.Type;
-                census.Add(new(label.Name, isService, type, tally.Count, tally.Bytes, tally.WatchedBytes));
+                census.Add(new(label.Name, type, tally.Count, tally.Bytes, tally.WatchedBytes));
                 if (tally.SpareBytes > 0)
-                    census.Add(
-                        new(label.Name, isService, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes)
-                    );
+                    census.Add(new(label.Name, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes));
             }
         }
 

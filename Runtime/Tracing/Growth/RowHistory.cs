@@ -52,23 +52,7 @@ internal sealed class RowHistory(int[] runs)
                 .Select(entry => place(entry with { Bytes = entry.Bytes - entry.WatchedBytes }))
         );
 
-    // A service gets a row of its own when it has grown enough. The last recount names it in all of them.
-    private IReadOnlyCollection<TypeHistory> CollectByRow()
-    {
-        HashSet<string> large =
-        [
-            .. from entry in Last.Census
-            where entry.IsService
-            group entry.Bytes by entry.Row into row
-            where row.Sum() >= RowBuilder.SmallestServiceRow
-            select row.Key,
-        ];
-        return Collect(census =>
-            census.Select(entry =>
-                entry.IsService && !large.Contains(entry.Row) ? entry with { Row = HolderNames.Libraries } : entry
-            )
-        );
-    }
+    private IReadOnlyCollection<TypeHistory> CollectByRow() => Collect(census => census);
 
     private IReadOnlyCollection<TypeHistory> Collect(Func<IEnumerable<CensusEntry>, IEnumerable<CensusEntry>> adapt) =>
         TypeHistory.Collect(runs[.._recounts.Count], [.. _recounts.Select(one => adapt(one.Census))]);
