@@ -80,7 +80,7 @@ public sealed class BrowserTests : HostTest
         IPage page = await OpenAsync(browser);
 
         Assert.Equal(["Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
-        Assert.Equal(["Trace", "Managed heap"], await VisibleAsync(page, "dt"));
+        Assert.Equal(["Trace", "Managed heap", "Pressure"], await VisibleAsync(page, "dt"));
         Assert.Equal(["Mirror._outbox 2.5 MB", "History._seen 1.0 KB"], await VisibleAsync(page, "#nodes .legend > *"));
         Assert.Empty(_errors);
     }

@@ -150,7 +150,7 @@ internal static partial class Log
     )]
     public static partial void SharedObjectNotCounted(this ILogger logger, Type type, long bytes);
 
-    // Earlier releases used the ids 15 and 16.
+    // The ids 15 and 16 stay unused, so that a filter for one of them matches nothing else.
     [LoggerMessage(
         17,
         LogLevel.Warning,
