@@ -255,22 +255,16 @@ public sealed class AnnotationProblemTests
                 .IdsAsync()
         );
 
-    [Theory]
-    [InlineData("0.8", "MT4002")]
-    [InlineData("0.9", "MT4001")]
-    public async Task NameInACodePage_NamesTheEncoding_AndACommentDoesNot(string level, string id)
+    [Fact]
+    public async Task NameInACodePage_NamesTheEncoding_AndACommentDoesNot()
     {
         var bytes = Encoding.Latin1.GetBytes("# Größe\nLendsMemory ; Größen.Get");
 
         var found = await ContractCompilation
             .Create("interface Größen { byte[] Get(); }")
-            .AnalyzeAsync(
-                [new TextFile(SharedFile, Encoding.UTF8.GetString(bytes))],
-                ProjectDir,
-                ("MemTraceAnalysisLevel", level)
-            );
+            .AnalyzeAsync([new TextFile(SharedFile, Encoding.UTF8.GetString(bytes))], ProjectDir);
 
-        Assert.Matches($"^{id}: .* Windows-1252 .* Save it as UTF-8.$", Assert.Single(found));
+        Assert.Matches("^MT4001: .* Windows-1252 .* Save it as UTF-8.$", Assert.Single(found));
     }
 
     [Fact]

@@ -6,13 +6,9 @@ namespace MemTrace.Analyzers.Tests.Docs;
 /// <summary>Runs the examples against the real runtime, and checks what they leave in the trace.</summary>
 public sealed class CorrectedExampleTests
 {
-    public static TheoryData<string> Corrections =>
-        [
-            .. CodeBlock
-                .All.Where(block => block is { Heading: "Corrected", Language: "csharp" })
-                .Where(block => block.Text.Contains("EntryCache", StringComparison.Ordinal))
-                .Select(block => block.Name),
-        ];
+    public static TheoryData<string> Corrections => CorrectionsWith("EntryCache");
+
+    public static TheoryData<string> Downloads => CorrectionsWith("class Download");
 
     [Theory]
     [MemberData(nameof(Corrections))]
@@ -27,6 +23,39 @@ public sealed class CorrectedExampleTests
         Assert.Equal(0, run.Trace.TotalBytes);
         Assert.Empty(run.Cache.OutstandingCopies());
     }
+
+    [Theory]
+    [MemberData(nameof(Downloads))]
+    public void CorrectedDownload_IsInTheTraceWhileItSends(string name)
+    {
+        string example = CodeBlock.Named(name).Text;
+        string send = example.Contains("SendAsync", StringComparison.Ordinal)
+            ? "SendAsync(key, peer).Wait()"
+            : "Send(key, peer)";
+        string source = $$"""
+            var trace = new MemoryTrace("test");
+            var (key, peer) = ("logo", new Peer(trace));
+            new Download(new Blobs(), trace).{{send}};
+            return trace.TotalBytes == 0 ? (int)peer.Counted : -1;
+            class Blobs : IBlobCache { public byte[] Read(string key) => new byte[100]; }
+            class Peer(MemoryTrace trace) : MemoryStream
+            {
+                public long Counted;
+                public override void Write(byte[] bytes, int offset, int count) => Counted = trace.TotalBytes;
+            }
+            {{example}}
+            """;
+
+        MethodInfo main = ExampleRun.Load(CodeBlock.Compile(source)).EntryPoint!;
+
+        Assert.Equal(100, main.Invoke(null, [Array.Empty<string>()]));
+    }
+
+    [Fact]
+    public void NoCorrection_CountsInANumberThatNothingReads() =>
+        Assert.DoesNotContain(CodeBlock.All, block =>
+            block.Heading == "Corrected" && block.Text.Contains("[CountsMemory]", StringComparison.Ordinal)
+        );
 
     [Theory]
     [InlineData(
@@ -87,4 +116,12 @@ public sealed class CorrectedExampleTests
 
         Assert.Equal(0, main.Invoke(null, [Array.Empty<string>()]));
     }
+
+    private static TheoryData<string> CorrectionsWith(string code) =>
+        [
+            .. CodeBlock
+                .All.Where(block => block is { Heading: "Corrected", Language: "csharp" })
+                .Where(block => block.Text.Contains(code, StringComparison.Ordinal))
+                .Select(block => block.Name),
+        ];
 }

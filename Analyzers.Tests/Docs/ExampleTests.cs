@@ -16,11 +16,7 @@ public sealed class ExampleTests
     public async Task Example_CompilesAndGetsTheFindingsInItsComments(string name)
     {
         string source = CodeBlock.Named(name).Text;
-        Dictionary<string, string> options = new()
-        {
-            ["build_property.MemTracePools"] = "true",
-            [AtLevel.Key] = "latest",
-        };
+        Dictionary<string, string> options = new() { ["build_property.MemTracePools"] = "true" };
         if (source.Contains("// .editorconfig: memtrace.exceptions = all", StringComparison.Ordinal))
             options["memtrace.exceptions"] = "all";
         if (source.Contains("// With MemTraceBufferCollections", StringComparison.Ordinal))

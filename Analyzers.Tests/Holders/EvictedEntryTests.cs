@@ -56,11 +56,8 @@ public sealed class EvictedEntryTests
         $"record Entry(int Id, byte[] Data); readonly Dictionary<int, Entry> _all = []; readonly Queue<Entry> _order = []; {Lends} byte[] Get(int id) => _all[id].Data; public void Forget(int id) => _all.Remove(id);",
         "var entry = new Entry(id, page); _all[id] = entry; _order.Enqueue(entry); if (_order.Count > 9) { var old = _order.Dequeue(); _all.Remove(old.Id); _kept.Enqueue(old.Data); }"
     )]
-    public void EntryThatWaitsAfterItsEviction_IsUncountedFromLevel10(string storage, string put)
-    {
-        Assert.Equal(["_kept Uncounted"], OpenHolders(storage, put, "1.0"));
-        Assert.Empty(OpenHolders(storage, put, "0.9"));
-    }
+    public void EntryThatWaitsAfterItsEviction_IsUncounted(string storage, string put) =>
+        Assert.Equal(["_kept Uncounted"], OpenHolders(storage, put));
 
     [Theory]
     [InlineData(Slots, "_slots[id] = page; _kept.Enqueue(_slots[id]);")]
@@ -76,7 +73,7 @@ public sealed class EvictedEntryTests
         "if (_pages.Remove(id, out var old)) _few.Writer.TryWrite(old);"
     )]
     public void EntryThatStaysCached_OrIsLimited_HasNoFinding(string storage, string put) =>
-        Assert.Empty(OpenHolders(storage, put, "1.0"));
+        Assert.Empty(OpenHolders(storage, put));
 
     [Fact]
     public void RemovalOfTheNewKey_DoesNotTakeTheVictimOut()
@@ -90,7 +87,7 @@ public sealed class EvictedEntryTests
 
         Assert.Equal(
             ["_victims Uncounted"],
-            OpenHolders(Pages + "readonly Dictionary<int, byte[]> _victims = [];", Put, "1.0")
+            OpenHolders(Pages + "readonly Dictionary<int, byte[]> _victims = [];", Put)
         );
     }
 
@@ -102,8 +99,7 @@ public sealed class EvictedEntryTests
             [$"_all {state}"],
             OpenHolders(
                 $"{Pages} readonly {other} _other = new();",
-                "if (_pages.Remove(id, out var old)) _other.Take(id, old);",
-                "1.0"
+                "if (_pages.Remove(id, out var old)) _other.Take(id, old);"
             )
         );
 
@@ -125,17 +121,15 @@ public sealed class EvictedEntryTests
             OpenHolders(
                 Pages + "public event Action<byte[]>? Evicted;",
                 "if (_pages.Remove(id, out var old)) Evicted?.Invoke(old);",
-                "1.0",
                 Tier
             )
         );
     }
 
     [Theory]
-    [InlineData("0.9", "file.ReadExactly(_spare.Pop());", "MT1011 MT5001")]
-    [InlineData("1.0", "file.ReadExactly(_spare.Pop());", "")]
-    [InlineData("1.0", "file.Write(_spare.Pop());", "MT1010")]
-    public async Task CounterCheckAndMT1011_FollowTheVerdictOfTheHolder(string level, string use, string rules)
+    [InlineData("file.ReadExactly(_spare.Pop());", "")]
+    [InlineData("file.Write(_spare.Pop());", "MT1010")]
+    public async Task CounterCheckAndMT1011_FollowTheVerdictOfTheHolder(string use, string rules)
     {
         var source = $$"""
             public class Cache(Stream file)
@@ -148,21 +142,14 @@ public sealed class EvictedEntryTests
                 public void Use() { {{use}} }
             }
             """;
-        var options = new AddedSettings(checksPools: false, [], checksBufferCollections: true).AddTo(
-            AtLevel.Named(level)
-        );
+        var options = new AddedSettings(checksPools: false, [], checksBufferCollections: true).AddTo(new([]));
 
         var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), options);
 
         Assert.Equal(rules, string.Join(' ', findings.Select(finding => finding.Id).Distinct().Order()));
     }
 
-    private static IEnumerable<string> OpenHolders(
-        string storage,
-        string put,
-        string level,
-        string others = OtherClasses
-    )
+    private static IEnumerable<string> OpenHolders(string storage, string put, string others = OtherClasses)
     {
         var source = $$"""
             {{others}}
@@ -174,7 +161,7 @@ public sealed class EvictedEntryTests
                 public void Put(int id, byte[] page) { {{put}} }
             }
             """;
-        return from holder in HolderRun.At(AtLevel.Named(level), HolderRun.Project("App", source))
+        return from holder in HolderRun.In(HolderRun.Project("App", source))
             where holder.State >= HolderState.Undecided
             select $"{holder.Symbol.Name} {holder.State}";
     }

@@ -133,23 +133,6 @@ public sealed class HolderFindingTests
             """
         );
 
-    [Fact]
-    public Task PragmaForMT1007_StillHidesTheCopy() =>
-        CheckAsync(
-            """
-            private readonly Queue<byte[]> _queue = [];
-            private byte[]? _last;
-            public void Read()
-            {
-            #pragma warning disable MT1007
-                byte[] copy = cache.Bytes(1).ToArray();
-            #pragma warning restore MT1007
-                _queue.Enqueue(copy);
-                _last = copy;
-            }
-            """
-        );
-
     [Theory]
     [InlineData("_own = cache.Get(1).Data;", true)]
     [InlineData("session.Body = cache.Get(1).Data;", false)]

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 
@@ -39,7 +38,6 @@ public sealed class HolderProgramTests
             open.Select(holder => (holder.Location.GetLineSpan().StartLinePosition.Line, holder.State))
         );
         var findings = await program.AnalyzeAsync();
-        ReleasedFindings.AssertNoneIsNew(program, findings);
         if (expected.Exists(holder => holder.State == HolderState.Uncounted))
             Assert.Contains(findings, finding =>
                 finding.DefaultSeverity == Microsoft.CodeAnalysis.DiagnosticSeverity.Warning

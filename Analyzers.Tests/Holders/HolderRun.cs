@@ -34,30 +34,35 @@ internal static class HolderRun
             .Compilation.WithAssemblyName(name)
             .AddReferences(references.Select(below => below.ToMetadataReference()));
 
-    public static FlowGraph GraphOf(params Compilation[] projects) => GraphOf(new AnalyzerOptions([]), projects);
-
-    public static FlowGraph GraphOf(AnalyzerOptions options, params Compilation[] projects) =>
+    public static FlowGraph GraphOf(params Compilation[] projects) =>
         new(
-            LinkedProjects.OfSolution([.. projects.Select(project => (project, options))], Token),
+            LinkedProjects.OfSolution([.. projects.Select(project => (project, new AnalyzerOptions([])))], Token),
             (owner, file) => owner.GetSemanticModel(file),
             Token
         );
 
     /// <summary>Fails the test if the code does not compile.</summary>
-    public static ImmutableArray<Holder> In(params Compilation[] projects) => At(new AnalyzerOptions([]), projects);
-
-    /// <summary>The same at an analysis level.</summary>
-    public static ImmutableArray<Holder> At(AnalyzerOptions options, params Compilation[] projects)
+    public static ImmutableArray<Holder> In(params Compilation[] projects)
     {
         Assert.DoesNotContain(projects.SelectMany(project => project.GetDiagnostics(Token)), problem =>
             problem.Severity == DiagnosticSeverity.Error
         );
-        return HolderAnalysis.Run(GraphOf(options, projects), listsMinor: true);
+        return HolderAnalysis.Run(GraphOf(projects), listsMinor: true);
     }
 
     /// <summary>The worst state of a holder in some classes beside <see cref="Cache"/>. Minor if there is no holder.</summary>
     public static HolderState WorstStateIn(string classes) =>
         In(Project("App", Cache + classes)).Select(holder => holder.State).DefaultIfEmpty(HolderState.Minor).Max();
+
+    /// <summary>The ids of the warnings and of MT5001 in a program, with spaces between them.</summary>
+    public static async Task<string> RulesInAsync(string source)
+    {
+        var findings = await AllAnalyzers.RunAsync(Project("App", source), new([]));
+        var shown = findings.Where(finding =>
+            finding.DefaultSeverity >= DiagnosticSeverity.Warning || finding.Id == "MT5001"
+        );
+        return string.Join(' ', shown.Select(finding => finding.Id));
+    }
 
     /// <summary>Runs all rules on the members of a class that has a <c>cache</c>, and compares the findings with the comments.</summary>
     public static async Task<IReadOnlyList<Diagnostic>> CheckAsync(string members)

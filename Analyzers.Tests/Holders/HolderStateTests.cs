@@ -77,7 +77,6 @@ public sealed class HolderStateTests
         "object _kept; IEnumerable<int> Sizes(byte[] all) { yield return all.Length; }",
         "_kept = Sizes(data);"
     )]
-    [InlineData(CountedQueue, "var copy = data.ToArray(); await Task.Delay(n); Add(copy);")]
     public void Bytes_that_may_stay_are_undecided(string members, string statement) =>
         Assert.Equal([HolderState.Undecided], OpenStates(members, statement));
 

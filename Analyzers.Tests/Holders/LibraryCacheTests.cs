@@ -64,15 +64,41 @@ public sealed class LibraryCacheTests
         Assert.Empty(await CheckAsync(Viewer(cache, body)));
 
     [Fact]
-    public async Task WithoutTheSetting_NothingIsFollowed() =>
+    public async Task TurnedOff_NothingIsFollowed() =>
         Assert.Empty(await CheckAsync(Viewer("IMemoryCache", "_kept.Add(cache.Get<Photo>(key));"), isOn: false));
 
     [Fact]
-    public async Task SettingOfTheExecutable_HoldsForTheProjectsThatItFollows()
+    public async Task CacheInAFollowedProject_IsChecked()
     {
-        var below = Viewer("IMemoryCache", "_kept.Add(cache.Get<Photo>(key));");
+        var below = HolderRun
+            .Project(
+                "Store",
+                Prelude
+                    + "public class Store(IMemoryCache cache) { public Photo Find(string key) => cache.Get<Photo>(key); }"
+            )
+            .AddReferences(Libraries);
+        var host = HolderRun.Project(
+            "Host",
+            "public class Host(Store store) { readonly List<Photo> _kept = []; public void Show(string key) => _kept.Add(store.Find(key)); }",
+            below
+        );
 
-        Assert.Equal(["MT1010"], await CheckAsync(HolderRun.Project("Host", "", below).AddReferences(Libraries)));
+        Assert.Equal(["MT1010"], await CheckAsync(host.AddReferences(Libraries)));
+    }
+
+    [Fact]
+    public async Task CacheThatAReferenceExposes_IsChecked_AlthoughNoFileNamesItsLibrary()
+    {
+        var shop = HolderRun
+            .Project("Shop", "public class Shop { public BitFaster.Caching.ICache<int, byte[]> Pages = null!; }")
+            .AddReferences(Libraries);
+        var viewer = HolderRun.Project(
+            "App",
+            "public class Viewer(Shop shop) { readonly List<byte[]> _kept = []; public void Show(int id) => _kept.Add(shop.Pages.GetOrAdd(id, _ => [])); }",
+            shop
+        );
+
+        Assert.Equal(["MT1010"], await CheckAsync(viewer.AddReferences(Libraries)));
     }
 
     private static Compilation Viewer(string cache, string body) =>
@@ -92,11 +118,9 @@ public sealed class LibraryCacheTests
     private static async Task<IEnumerable<string>> CheckAsync(Compilation project, bool isOn = true)
     {
         Assert.DoesNotContain(project.GetDiagnostics(HolderRun.Token), one => one.Severity == DiagnosticSeverity.Error);
-        var options = new Dictionary<string, string>
-        {
-            [BuildProperties.LibraryCaches] = isOn.ToString(),
-            [BuildProperties.FollowReferences] = "true",
-        };
+        var options = new Dictionary<string, string> { [BuildProperties.FollowReferences] = "true" };
+        if (!isOn)
+            options[BuildProperties.LibraryCaches] = "false";
         return (await AllAnalyzers.RunAsync(project, new([], new TestOptions(options)))).Select(finding => finding.Id);
     }
 }

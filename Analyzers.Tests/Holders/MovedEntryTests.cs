@@ -24,6 +24,11 @@ public sealed class MovedEntryTests
     [InlineData("MT1011/#all", "T:Old.D", "class D(List<byte[]> all) { int Count => all.Count; }")]
     [InlineData("MT1010/return", "M:C.M", "public byte[] M(int id) => cache.Bytes(id).ToArray();")]
     [InlineData("MT1010", "M:C.M", Await)]
+    [InlineData(
+        "MT1010/buffer",
+        "M:C.M",
+        "void M(int[] ids, Stream file) { var all = new MemoryStream(); foreach (var id in ids) all.Write(cache.Bytes(id)); all.WriteTo(file); }"
+    )]
     [InlineData("MT1010/await", "M:C.M~System.Threading.Tasks.Task", Await)]
     [InlineData("MT1010/await", "M:C.M", Await + "void M(string name) { }")]
     [InlineData("MT1010/await", "M:C.M M:C.M(Page)~System.Threading.Tasks.Task", Await + Overload)]

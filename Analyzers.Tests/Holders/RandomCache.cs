@@ -51,6 +51,23 @@ internal sealed class RandomCache
                 "Advance(); var old = _frames[_hand]!; var key = old.Id; var victim = old.Data!; old.Data = null; _count--; FATE",
             ]
         ),
+        new(
+            """
+            sealed class Node(int id, byte[] data) { public readonly int Id = id; public readonly byte[] Data = data; public Node? Newer, Older; }
+            readonly Dictionary<int, Node> _nodes = []; Node? _newest, _oldest;
+            void Unlink(Node node) { if (node.Newer is null) _newest = node.Older; else node.Newer.Older = node.Older; if (node.Older is null) _oldest = node.Newer; else node.Older.Newer = node.Newer; }
+            void Drop(Node node) { Unlink(node); _nodes.Remove(node.Id); }
+            """,
+            "_nodes.Count",
+            "if (_nodes.TryGetValue(id, out var hit)) return hit.Data;",
+            "var added = new Node(id, page) { Older = _newest }; if (_newest is not null) _newest.Newer = added; _newest = added; _oldest ??= added; _nodes.Add(id, added);",
+            [
+                "var old = _oldest!; _oldest = old.Newer; _oldest!.Older = null; _nodes.Remove(old.Id); var key = old.Id; var victim = old.Data; FATE",
+                "var old = _oldest!; Drop(old); var key = old.Id; var victim = old.Data; FATE",
+                "var key = _nodes.Keys.Min(); var old = _nodes[key]; Drop(old); var victim = old.Data; FATE",
+                "var key = _nodes.Keys.Min(); _nodes.Remove(key, out var old); Unlink(old!); var victim = old!.Data; FATE",
+            ]
+        ),
     ];
 
     private static readonly Fate[] s_fates =

@@ -27,27 +27,13 @@ public sealed class RandomEvictionTests
 
         var wrong =
             from cache in s_caches
-            let open = HolderRun
-                .At(AtLevel.Latest, ProjectOf([cache]))
-                .Where(holder => holder.State >= HolderState.Undecided)
-                .ToList()
+            let open = HolderRun.In(ProjectOf([cache])).Where(holder => holder.State >= HolderState.Undecided).ToList()
             let isFaulty = HasDanglingPages(cache, classes.GetType(cache.Name)!)
             where isFaulty ? open is not [{ State: HolderState.Uncounted }] : open is not []
             select $"{(isFaulty ? "Faulty" : "Correct")}, but [{string.Join(", ", open.Select(holder => $"{holder.Symbol.Name}: {holder.Stores[0].Verdict.Excuse}"))}]: {cache.Source}";
 
         var report = string.Concat(wrong);
         Assert.True(report is "", report);
-    }
-
-    [Fact]
-    public void ReleasedLevel_FindsNoWaitingEntryWithoutACounter()
-    {
-        var uncounted = s_caches.FindAll(cache => cache.Limit != CacheLimit.Bytes && !cache.Source.Contains("ToArray"));
-
-        var holders = HolderRun.At(AtLevel.Named("0.9"), ProjectOf(uncounted.Take(60)));
-
-        Assert.Contains(uncounted, cache => cache.FateName == "waiting");
-        Assert.DoesNotContain(holders, holder => holder.State >= HolderState.Undecided);
     }
 
     private static Compilation ProjectOf(IEnumerable<RandomCache> caches) =>

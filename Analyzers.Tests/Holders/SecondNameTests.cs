@@ -8,28 +8,21 @@ public sealed partial class SecondNameTests
 {
     private const string Accepted = """[SuppressMessage("MemTrace.Reporting", "MT1010")]""";
 
-    [Theory]
-    [InlineData("0.8", "Helper._given")]
-    [InlineData("0.9", "Helper._given")]
-    [InlineData("1.0", "Owner._created")]
-    public async Task Finding_IsAtTheCreatorFromLevel10(string level, string field) =>
-        Assert.Equal([field], await WarnedFieldsAsync(level, Owner("Owner", "") + Helper("")));
+    [Fact]
+    public async Task Finding_IsAtTheCreator() =>
+        Assert.Equal(["Owner._created"], await WarnedFieldsAsync(Owner("Owner", "") + Helper("")));
 
     [Theory]
     [InlineData(Accepted, "", "")]
     [InlineData("", Accepted, "")]
     [InlineData("", Accepted, "public void Keep() => _created.Add(cache.Get(2).Data.ToArray());")]
-    public async Task AcceptingEitherField_AcceptsBoth(string onOwner, string onHelper, string members)
-    {
-        foreach (var level in new[] { "0.8", "1.0" })
-            Assert.Empty(await WarnedFieldsAsync(level, Owner("Owner", onOwner, members) + Helper(onHelper)));
-    }
+    public async Task AcceptingEitherField_AcceptsBoth(string onOwner, string onHelper, string members) =>
+        Assert.Empty(await WarnedFieldsAsync(Owner("Owner", onOwner, members) + Helper(onHelper)));
 
     [Fact]
     public async Task WatchOfTheCreator_CountsBoth() =>
         Assert.Empty(
             await WarnedFieldsAsync(
-                "1.0",
                 Owner("Owner", "", start: "MemoryTrace.Default.Watch(this, self => self._created);") + Helper("")
             )
         );
@@ -40,14 +33,14 @@ public sealed partial class SecondNameTests
     public async Task HelperOfTwoOwners_NeedsBothAccepted(string onSecond, int warnings) =>
         Assert.Equal(
             warnings,
-            (await WarnedFieldsAsync("1.0", Owner("First", Accepted) + Owner("Second", onSecond) + Helper(""))).Count
+            (await WarnedFieldsAsync(Owner("First", Accepted) + Owner("Second", onSecond) + Helper(""))).Count
         );
 
     [Fact]
     public async Task CopyOfTheCollection_IsAnotherHolder() =>
         Assert.Equal(
             ["Helper._given"],
-            await WarnedFieldsAsync("1.0", Owner("Owner", Accepted) + Helper("").Replace("= given;", "= [.. given];"))
+            await WarnedFieldsAsync(Owner("Owner", Accepted) + Helper("").Replace("= given;", "= [.. given];"))
         );
 
     private static string Owner(string name, string attribute, string members = "", string start = "") =>
@@ -72,10 +65,10 @@ public sealed partial class SecondNameTests
             }
             """;
 
-    private static async Task<List<string>> WarnedFieldsAsync(string level, string classes)
+    private static async Task<List<string>> WarnedFieldsAsync(string classes)
     {
         var cache = HolderRun.Cache.Replace("[LendsMemory]", "[LendsMemory(GrowingOnly = true)]");
-        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", cache + classes), AtLevel.Named(level));
+        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", cache + classes), new([]));
         return [.. findings.Select(finding => FirstName().Match(finding.ToString()).Groups[1].Value)];
     }
 

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
-/// <summary>From level 0.9, many shapes of message can pass one helper. Above the cap, their paths are shortened.</summary>
+/// <summary>Many shapes of message can pass one helper. Above the cap, their paths are shortened.</summary>
 public sealed class ShortenedPathTests
 {
     public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 40))];
@@ -17,7 +17,7 @@ public sealed class ShortenedPathTests
         var (shapes, depth) = (random.Next(2) == 0 ? random.Next(2, 40) : random.Next(60, 100), random.Next(1, 7));
         var sent = random.Next(shapes);
 
-        var holders = HolderRun.At(AtLevel.Latest, HolderRun.Project("App", Messages(shapes, depth, sent)));
+        var holders = HolderRun.In(HolderRun.Project("App", Messages(shapes, depth, sent)));
 
         // The label of a message never has cached bytes, although its type is that of the field which does.
         Assert.DoesNotContain(holders, holder => holder is { Symbol.Name: "_labels", State: HolderState.Uncounted });

@@ -82,9 +82,10 @@ public sealed partial class DescriptorTests
         Assert.Equal(AnalyzerRules.All.Select(rule => rule.Id), ReleaseRows().Select(row => row.Groups["id"].Value).Order(StringComparer.Ordinal));
 
     private static IEnumerable<Match> ReleaseRows() =>
-        Row().Matches(File.ReadAllText(Path.Combine(Repository.Folder, "Analyzers", "AnalyzerReleases.Unshipped.md")))
-            .Concat(Row().Matches(File.ReadAllText(Path.Combine(Repository.Folder, "Analyzers", "AnalyzerReleases.Shipped.md"))));
+        Row().Matches(File.ReadAllText(Path.Combine(Repository.Folder, "Analyzers", "AnalyzerReleases.Shipped.md")))
+            .Concat(Row().Matches(File.ReadAllText(Path.Combine(Repository.Folder, "Analyzers", "AnalyzerReleases.Unshipped.md"))))
+            .GroupBy(row => row.Groups["id"].Value, (_, rows) => rows.Last());
 
-    [GeneratedRegex(@"^(?<id>MT\d+) \| (?<category>\S+) \| (?<severity>\S+) \| (?<notes>.+?)\r?$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(?<id>MT\d+) \| (?<category>\S+) \| (?<severity>\S+) \| (?:\S+ \| \S+ \| )?(?<notes>.+?)\r?$", RegexOptions.Multiline)]
     private static partial Regex Row();
 }

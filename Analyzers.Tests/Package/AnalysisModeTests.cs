@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>Each C# file but Undecided.cs has a fault that is a warning by default, followed by one that is a suggestion (a note in SARIF).</summary>
+/// <summary>Each C# file but Undecided.cs and Brief.cs has a fault that is a warning by default, followed by one that is a suggestion (a note in SARIF).</summary>
 [Collection(PackageCollection.Name)]
 public sealed class AnalysisModeTests(Consumers consumers)
 {
@@ -19,6 +19,11 @@ public sealed class AnalysisModeTests(Consumers consumers)
     [InlineData("Strict", "error")]
     [InlineData("All", "note")]
     public void UndecidedCopy_IsRaisedOnlyByStrict(string mode, string level) => Assert.Equal(level, Levels(mode, "Undecided.cs"));
+
+    [Theory]
+    [InlineData("Enforce", "note note")]
+    [InlineData("Strict", "error error")]
+    public void BriefCopyAndReleaseSkippedByAnException_FailOnlyStrict(string mode, string levels) => Assert.Equal(levels, Levels(mode, "Brief.cs"));
 
     [Theory]
     [InlineData("ByCategory.cs", "error error")]

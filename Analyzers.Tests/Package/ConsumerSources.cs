@@ -32,7 +32,7 @@ internal static class ConsumerSources
         }
         """;
 
-    /// <summary>A warning (MT1001) and a suggestion (MT1006) of one category.</summary>
+    /// <summary>A warning (MT1001) and a suggestion (MT1009) of one category.</summary>
     public static string WarningAndSuggestion(string className) => $$"""
         using MemTrace;
 
@@ -44,11 +44,32 @@ internal static class ConsumerSources
                 return batch.Count;
             }
 
-            public async Task ReportsLate()
+            public void ReportsTheSize()
             {
                 using CachedEntries batch = cache.CopyRange(1, 2);
-                await Task.Yield();
+                trace.Add(batch.TotalBytes);
+                trace.Subtract(batch.TotalBytes);
+            }
+        }
+        """;
+
+    /// <summary>A brief copy (MT1008), and a release that only an exception skips (MT2002).</summary>
+    public const string Brief = """
+        using MemTrace;
+
+        public sealed class Brief(EntryCache cache, MemoryTrace trace)
+        {
+            [LendsMemory]
+            public byte[] Page { get; } = new byte[4096];
+
+            public int Copies(Brief other) => other.Page.ToArray().Length;
+
+            public void ReleasesLate(Stream file)
+            {
+                CachedEntries batch = cache.CopyRange(1, 2);
                 trace.Report(batch);
+                file.Flush();
+                batch.Dispose();
             }
         }
         """;
@@ -83,7 +104,7 @@ internal static class ConsumerSources
 
         [ByRule.cs]
         dotnet_diagnostic.MT1001.severity = suggestion
-        dotnet_diagnostic.MT1006.severity = error
+        dotnet_diagnostic.MT1009.severity = error
         """;
 
     /// <summary>A leak, a partial report and a correct use of a vocabulary that the project made for itself, in C# 7.3.</summary>

@@ -171,6 +171,7 @@ public sealed class Consumers : IAsyncLifetime
                 [
                     .. classes.Select(name => (name + ".cs", ConsumerSources.WarningAndSuggestion(name))),
                     ("Undecided.cs", ConsumerSources.Undecided),
+                    ("Brief.cs", ConsumerSources.Brief),
                     ("MemTrace.Annotations.ByCategory.txt", "no attribute at all\n"),
                     ("MemTrace.Annotations.ForAllAnalyzers.txt", "no attribute at all\n"),
                     (".editorconfig", ConsumerSources.Severities),

@@ -13,7 +13,7 @@ public sealed class FollowReferencesDefaultTests
     [InlineData("Exe", "Default", "", false, false)]
     [InlineData("Exe", "Enforce", "<IsTestProject>true</IsTestProject>", false, false)]
     [InlineData("Exe", "Enforce", "<MemTraceFollowReferences>false</MemTraceFollowReferences>", false, false)]
-    [InlineData("Library", "Enforce", "", false, true)]
+    [InlineData("Library", "Enforce", "", true, true)]
     [InlineData("Library", "Default", "<MemTraceFollowReferences>true</MemTraceFollowReferences>", true, true)]
     public async Task Settings_AfterTheImport_DecideFollowingAndGeneratedFiles(
         string outputType,

@@ -2,7 +2,7 @@ using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>Builds App, which references Storage, which references Queues. Only App's build sees a whole chain.</summary>
+/// <summary>Builds App, which references Storage, which references Queues. No project has a whole chain in its own source.</summary>
 [Collection(PackageCollection.Name)]
 public sealed class FollowReferencesTests(Consumers consumers)
 {
@@ -29,8 +29,24 @@ public sealed class FollowReferencesTests(Consumers consumers)
         Write(solution, OutboxFile, Outbox(Keeps));
 
         BuildMessage finding = Assert.Single(await BuildAsync(solution, "--no-restore"));
-        Assert.Equal(("App", "error MT1010"), (finding.Project, finding.Code));
+        Assert.Equal(("Storage", "error MT1010"), (finding.Project, finding.Code));
         Assert.Contains("_pending", finding.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ChainThroughLibraries_FailsTheGate_WithNoExecutable()
+    {
+        string solution = Create("FollowerLibrary", Outbox(Keeps));
+        Write(solution, "App/App.csproj", ConsumerSources.Project(Consumers.AnalyzersReference + Reference("Storage")));
+        Write(
+            solution,
+            "App/Program.cs",
+            "public class Top { public void Run(Cache cache) => cache.Send(1, new Outbox()); }"
+        );
+
+        BuildMessage finding = Assert.Single(await BuildAsync(solution));
+
+        Assert.Equal("error MT1010", finding.Code);
     }
 
     [Fact]
@@ -105,10 +121,10 @@ public sealed class FollowReferencesTests(Consumers consumers)
 
         void AddProject(string name, string content) =>
             Write(solution, $"{name}/{name}.csproj", ConsumerSources.Project(Consumers.AnalyzersReference + content));
-
-        static string Reference(string name) =>
-            $"""<ItemGroup><ProjectReference Include="../{name}/{name}.csproj" /></ItemGroup>""";
     }
+
+    private static string Reference(string name) =>
+        $"""<ItemGroup><ProjectReference Include="../{name}/{name}.csproj" /></ItemGroup>""";
 
     private void Write(string solution, string file, string content)
     {

@@ -25,9 +25,6 @@ internal static class PresetFile
             // Its severity in these modes depends on MemTracePools, and is set in the folder 'pools'.
             if (rule.Id == "MT2007" && mode is "Enforce" or "Strict")
                 continue;
-            // Its severity in these modes depends on MemTraceAnalysisLevel, and is set in the folder 'levels'.
-            if (rule.Id == "MT1006" && mode is "Enforce" or "Strict")
-                continue;
             // Its severity depends on where the mode is set.
             if (rule.Id == "MT4004" && mode != "None")
                 continue;
@@ -43,7 +40,7 @@ internal static class PresetFile
     {
         "None" => "no rule runs.",
         "Enforce" => "every warning is an error, for builds that must not let one pass.",
-        "Strict" => "every warning is an error, and so is a copy that could not be checked.",
+        "Strict" => "every warning is an error, and so are MT1008, MT2002 and a copy that could not be checked.",
         "All" => "every rule except MT3006 and MT5001 is at least a warning.",
         _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "Not a mode."),
     };
@@ -53,6 +50,7 @@ internal static class PresetFile
         ("None", _) => "none",
         // Correct code can be undecided, so only Strict raises this rule.
         _ when rule.Id == "MT5001" => mode == "Strict" ? "error" : "suggestion",
+        ("Strict", _) when rule.Id is "MT1008" or "MT2002" => "error",
         // Something else may count the buffer, so no mode raises this rule.
         _ when rule.Id == "MT3006" => "suggestion",
         ("Enforce" or "Strict", DiagnosticSeverity.Warning) => "error",

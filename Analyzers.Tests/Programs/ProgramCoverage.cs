@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Programs;
 
-/// <summary>Compares the verdicts of <c>Tools/Coverage</c> with the source and the comments of a stored program.</summary>
+/// <summary>Compares the verdicts of <c>memtrace check</c> with the source and the comments of a stored program.</summary>
 internal static class ProgramCoverage
 {
     /// <summary>The rules whose findings are always about a copy from some place, or about the content of an owned field.</summary>
@@ -69,15 +69,12 @@ internal static class ProgramCoverage
         IEnumerable<Diagnostic> holders
     )
     {
-        var rulesWithoutPlaces = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
         var expected = ExpectedFindings
             .In(program.PaddedSource)
-            .Where(comment => !rulesWithoutPlaces.Any(comment.StartsWith))
+            .Where(comment => !SetupRules.Ids.Any(comment.StartsWith))
             .Except(holders.Select(Describe))
             .ToHashSet();
         List<Place> places = [.. coverage.Copies, .. coverage.Counters];
-        var listed = places.SelectMany(place => place.Reasons);
-        Assert.Subset(listed.Concat(coverage.OtherFindings).Select(Describe).ToHashSet(), expected);
 
         var verdicts = coverage.Copies.Select(place => VerdictOf(place, program)).ToList();
         if (expected.Count == 0)

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Programs;
@@ -23,11 +22,12 @@ public sealed class ProgramTests
         var all = await program.AnalyzeAsync(probe);
         var findings = all.RemoveAll(program.Ignores);
 
-        ReleasedFindings.AssertNoneIsNew(program, all);
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
         Assert.All(findings, finding => MessageWords.AssertKnownToTheReader(finding, program));
         if (program.IsFaulty)
             Assert.NotEmpty(findings);
+        else if (program.IsLate)
+            Assert.Equal(["MT1006"], findings.Select(finding => finding.Id).Except(s_allowedInCorrectCode));
         else
             Assert.All(findings, finding => Assert.Contains(finding.Id, s_allowedInCorrectCode));
         ProgramCoverage.AssertOneVerdictForEachPlace(program, probe.Compilation, probe.Options);

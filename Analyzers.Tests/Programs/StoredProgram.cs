@@ -31,6 +31,9 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
 
     public bool IsFaulty => Name.EndsWith(".Faulty", StringComparison.Ordinal);
 
+    /// <summary>Its only fault is that copies wait in their owner before they are counted.</summary>
+    public bool IsLate => Name.EndsWith(".Late", StringComparison.Ordinal);
+
     /// <summary>The lines of its annotation file, from <c>// annotation: LINE</c> comments.</summary>
     public IReadOnlyList<string> Annotations => Comments("// annotation:");
 
@@ -42,13 +45,6 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
 
     /// <summary>The source after enough empty lines that findings have the line numbers of the file.</summary>
     public string PaddedSource => new string('\n', FirstLine) + Source;
-
-    /// <summary>The same program in a project with another analysis level.</summary>
-    public StoredProgram AtLevel(string level) =>
-        this with
-        {
-            Source = $"{Source}\n// option: {Support.AtLevel.Key} = {level}",
-        };
 
     public static StoredProgram Named(string name) => ByName[name];
 

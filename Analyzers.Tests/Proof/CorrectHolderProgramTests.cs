@@ -11,7 +11,7 @@ public sealed class CorrectHolderProgramTests
     private static readonly Dictionary<string, string[]> OtherFaults = new()
     {
         // No member reports the batches that the dictionary owns.
-        ["Counts/IndexBesideAnOwnedDictionary.Correct"] = ["MT3004"],
+        ["Counts/IndexBesideAnOwnedDictionary.Correct"] = ["MT3004", "MT1006"],
     };
 
     public static TheoryData<string> Names =>

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 using Microsoft.CodeAnalysis;
@@ -24,6 +23,5 @@ public sealed class CorrectProgramTests
         var findings = await Programs[name].AnalyzeAsync();
 
         Assert.DoesNotContain(findings, finding => finding.DefaultSeverity >= DiagnosticSeverity.Warning);
-        ReleasedFindings.AssertNoneIsNew(Programs[name], findings);
     }
 }

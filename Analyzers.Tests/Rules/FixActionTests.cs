@@ -11,7 +11,11 @@ public sealed class FixActionTests
 {
     [Theory]
     [InlineData("MT1001", "Count 'batch' in 'trace'")]
-    [InlineData("MT1002", "Count 'batch' in 'trace' on the path that misses it")]
+    [InlineData(
+        "MT1002",
+        "Count 'batch' once, right after it is created",
+        "Count 'batch' in 'trace' on the path that misses it"
+    )]
     [InlineData("MT1003", "Count all of 'batch'")]
     [InlineData("MT1004", "Remove the duplicate count of 'batch'")]
     [InlineData("MT1005", "Count 'batch' itself instead of a number", "Count 'batch' right after it is created")]

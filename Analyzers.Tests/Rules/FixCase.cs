@@ -30,9 +30,6 @@ public sealed record FixCase(string Rule, string Name) : IXunitSerializable
     /// <summary>Any call may throw.</summary>
     internal bool AllExceptions { get; init; }
 
-    /// <summary>The project's analysis level; null for the default.</summary>
-    internal string? Level { get; init; }
-
     /// <summary>The project's files.</summary>
     internal IReadOnlyList<string> Sources { get; init; } = [];
 

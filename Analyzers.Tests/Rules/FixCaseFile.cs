@@ -47,7 +47,6 @@ internal static class FixCaseFile
         ["all", "document"] => item with { Scope = FixAllScope.Document },
         ["all", "project"] => item with { Scope = FixAllScope.Project },
         ["all", "solution"] => item with { Scope = FixAllScope.Solution },
-        ["level", var level] => item with { Level = level },
         ["toplevel"] => item with { IsProgram = true },
         ["exceptions", "all"] => item with { AllExceptions = true },
         _ => throw new FormatException($"{item.Name}: '{directive}' is no directive."),

@@ -19,9 +19,9 @@ internal static class FixCases
         var item = Assert.Single(Files.GetOrAdd(named.Rule, FixCaseFile.Read), item => item.Name == named.Name);
         return item switch
         {
-            { Expected: [] } => FixTest.VerifyNoneAsync(item.Rule, item.Sources[0], item.Key, item.Level),
+            { Expected: [] } => FixTest.VerifyNoneAsync(item.Rule, item.Sources[0], item.Key),
             { Scope: { } scope } => FixTest.VerifyAllAsync(item.Rule, item.Sources, item.Expected, scope, item.Key, item.AllExceptions),
-            _ => FixTest.VerifyAsync(item.Rule, item.Sources, item.Expected, item.Key, item.IsProgram, item.AllExceptions, item.Level),
+            _ => FixTest.VerifyAsync(item.Rule, item.Sources, item.Expected, item.Key, item.IsProgram, item.AllExceptions),
         };
     }
 }

@@ -15,11 +15,9 @@ internal static class FixTest
     public static Task VerifyAsync(string rule, string source, string expected) => VerifyAsync(rule, [source], [expected]);
 
     /// <summary>The same in a project of several files.</summary>
-    public static async Task VerifyAsync(string rule, IReadOnlyList<string> sources, IReadOnlyList<string> expected, string? key = null, bool isProgram = false, bool allExceptions = false, string? level = null)
+    public static async Task VerifyAsync(string rule, IReadOnlyList<string> sources, IReadOnlyList<string> expected, string? key = null, bool isProgram = false, bool allExceptions = false)
     {
         var workspace = await FixWorkspace.CreateAsync(sources, isProgram, allExceptions);
-        if (level is not null)
-            workspace.Set("MemTraceAnalysisLevel", level);
         var before = await workspace.FindingsAsync();
         Assert.DoesNotContain(await workspace.ProblemsAsync(), problem => problem.Severity == DiagnosticSeverity.Error);
         var finding = before.FirstOrDefault(finding => finding.Id == rule);
@@ -49,11 +47,9 @@ internal static class FixTest
     }
 
     /// <summary>Nothing is offered for the rule's finding but to watch or accept its holder, or nothing with that key.</summary>
-    public static async Task VerifyNoneAsync(string rule, string source, string? key = null, string? level = null)
+    public static async Task VerifyNoneAsync(string rule, string source, string? key = null)
     {
         var workspace = await FixWorkspace.CreateAsync([source]);
-        if (level is not null)
-            workspace.Set("MemTraceAnalysisLevel", level);
         var finding = Assert.Single(await workspace.FindingsAsync(), finding => finding.Id == rule);
         Assert.DoesNotContain(await workspace.ActionsAsync(finding), action => key is null ? action.EquivalenceKey is not (Acceptance.Key or HolderWatch.Key) : action.EquivalenceKey == key);
     }

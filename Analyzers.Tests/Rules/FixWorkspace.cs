@@ -127,8 +127,11 @@ internal sealed class FixWorkspace
     public FixWorkspace Fork() => new(_solution);
 
     /// <summary>Turns a rule off for the project.</summary>
-    public void TurnOff(string rule) => _solution = _solution.AddAnalyzerConfigDocument(
-        DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = none\n"), filePath: "/.editorconfig");
+    public void TurnOff(string rule) => Configure(rule, "none");
+
+    /// <summary>Gives a rule its own severity.</summary>
+    public void Configure(string rule, string severity) => _solution = _solution.AddAnalyzerConfigDocument(
+        DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = {severity}\n"), filePath: "/.editorconfig");
 
     public void Reference(MetadataReference library) => _solution = _solution.AddMetadataReference(ProjectId, library);
 

@@ -141,7 +141,7 @@ class Pages
 {
     private readonly Dictionary<string, Page> _pages = [];
     private readonly Queue<Page> _order = [];
-    private readonly List<Page> _evicted = []; // MT1011
+    private readonly List<Page> _evicted = []; // MT1010
     private readonly Queue<byte[]> _writes = []; // MT1011
     [LendsMemory] public Page Get(string key) => _pages[key];
     public void Evict() { var old = _order.Dequeue(); _pages.Remove(old.Key); _evicted.Add(old); }

@@ -197,12 +197,7 @@ public sealed class StoredAmountFixTests
     private static string With(string member) =>
         s_record.Replace("    public int Applied", $"    {member}\n\n    public int Applied");
 
-    private static async Task<FixWorkspace> CreateAsync(params string[] files)
-    {
-        var workspace = await FixWorkspace.CreateAsync(files);
-        workspace.Set("MemTraceAnalysisLevel", "latest");
-        return workspace;
-    }
+    private static Task<FixWorkspace> CreateAsync(params string[] files) => FixWorkspace.CreateAsync(files);
 
     private static async Task<string?> RunAsync(params string[] files) =>
         await ApplyQueueRun.FaultAsync(await (await CreateAsync(files)).LoadAsync());

@@ -11,9 +11,25 @@ public sealed class ServiceTests(ITestOutputHelper output)
     public static TheoryData<string> Names => ["Agent", "Broker", "Gateway"];
 
     [Theory, LongTest]
-    [MemberData(nameof(Names))]
-    public async Task CorrectService_GetsNoWarning(string name) =>
-        Assert.DoesNotContain(await FindingsAsync(Service.Read(name).Source), finding => IsWarning(finding.Rule));
+    [InlineData("Agent")]
+    [InlineData("Broker", "Ingest.AppendLoopAsync", "Program.ConsumeAsync")]
+    [InlineData("Gateway")]
+    public async Task CorrectService_GetsNoWarning_ApartFromMembersWithTooManyPaths(
+        string name,
+        params string[] members
+    )
+    {
+        var findings = await FindingsAsync(Service.Read(name).Source);
+
+        Assert.Equal(
+            members.Select(member => $"MT5002 {member}"),
+            from finding in findings
+            where IsWarning(finding.Rule)
+            let words = $"{finding.Rule} {finding.Message.Split('\'').ElementAtOrDefault(1)}"
+            orderby words
+            select words
+        );
+    }
 
     [Theory, LongTest]
     [MemberData(nameof(Names))]

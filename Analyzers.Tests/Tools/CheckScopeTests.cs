@@ -49,7 +49,7 @@ public sealed class CheckScopeTests
     public void AnnotationsOfTheRuntime_AreNotTheUsers()
     {
         Assert.Contains("Nothing is annotated", Assert.Single(MapOf(WithRuntime(PageCache + Sender)).Notes));
-        Assert.True(new InitPlan([WithRuntime("")]) is { HasActiveLines: false, HasEarlierLines: false });
+        Assert.True(new InitPlan([WithRuntime("")]) is { HasCacheToCheck: false, HasEarlierLines: false });
     }
 
     private static LoadedProject WithRuntime(string source, string lines = "")

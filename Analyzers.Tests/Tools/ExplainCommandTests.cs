@@ -1,5 +1,3 @@
-using MemTrace.Tool.Explain;
-
 namespace MemTrace.Analyzers.Tests.Tools;
 
 public sealed class ExplainCommandTests : IDisposable
@@ -179,7 +177,7 @@ public sealed class ExplainCommandTests : IDisposable
     public async Task Suggests_only_similar_methods_if_there_are_many()
     {
         var methods = string.Concat(Enumerable.Range(0, 30).Select(i => $"void Step{i}() {{ }}"));
-        var text = await Explain($"class C {{ {methods} void ReadAsync() {{ }} }}", "read", exitCode: 1);
+        var text = await Explain($"class C {{ {methods} void ReadAsync() {{ }} }}", "read", exitCode: 2);
         Assert.EndsWith("Similar methods: C.ReadAsync.", text.TrimEnd());
     }
 
@@ -191,10 +189,10 @@ public sealed class ExplainCommandTests : IDisposable
     )]
     [InlineData("class C { int M() => x; }", "(1,22): error CS0103")]
     public async Task Says_what_is_wrong_with_the_file(string? source, string message) =>
-        Assert.Contains(message, await Explain(source, "M", exitCode: 1));
+        Assert.Contains(message, await Explain(source, "M", exitCode: 2));
 
     [Fact]
-    public async Task Prints_the_usage_without_arguments() => Assert.StartsWith("Usage:", await Run([], exitCode: 1));
+    public async Task Prints_the_usage_without_arguments() => Assert.StartsWith("Usage:", await Run([], exitCode: 2));
 
     private Task<string> Explain(string? source, string method, int exitCode, params string[] options)
     {
@@ -203,6 +201,5 @@ public sealed class ExplainCommandTests : IDisposable
         return Run([_path, method, .. options], exitCode);
     }
 
-    private static Task<string> Run(string[] args, int exitCode) =>
-        ToolRun.OutputAsync(ExplainCommand.RunAsync, args, exitCode);
+    private static Task<string> Run(string[] args, int exitCode) => ToolRun.OutputAsync(["explain", .. args], exitCode);
 }

@@ -30,11 +30,10 @@ public sealed class ExplanationTests
     public async Task Shows_the_findings_that_a_build_has_in_each_method(string name)
     {
         var (program, probe) = (StoredProgram.Named(name), new CompilationProbe());
-        var setupRules = AnalyzerRules.SetupRules.Select(rule => rule.SupportedDiagnostics[0].Id);
 
         // A late count that names its lender is a holder, and those have their own section.
         var findings = (await program.AnalyzeAsync(probe)).RemoveAll(finding =>
-            setupRules.Contains(finding.Id)
+            SetupRules.Ids.Contains(finding.Id)
             || (finding.Id == "MT1006" && finding.Properties.ContainsKey(FindingProperties.Lender))
         );
 

@@ -60,10 +60,5 @@ public sealed class HelpTests
         return entries;
     }
 
-    private static Task<string> RunAsync(params string[] line) =>
-        ToolRun.OutputAsync(
-            (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
-            line,
-            exitCode: 0
-        );
+    private static Task<string> RunAsync(params string[] line) => ToolRun.OutputAsync(line, exitCode: 0);
 }

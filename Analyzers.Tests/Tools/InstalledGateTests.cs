@@ -26,9 +26,8 @@ public sealed class InstalledGateTests(InstalledTool tool)
     }
 
     [Fact]
-    public async Task QueueWhoseConsumerReports_FailsTheGateOnlyAtTheNewLevel_AndIsFixed()
+    public async Task QueueWhoseConsumerReports_FailsTheGate_AndIsFixed()
     {
-        const string Latest = "-p:MemTraceAnalysisLevel=latest";
         tool.WriteProject("Late");
         tool.Write(
             "Late/Applier.cs",
@@ -37,14 +36,8 @@ public sealed class InstalledGateTests(InstalledTool tool)
         await tool.MemTraceAsync(0, "init", "Late", "--install");
         Assert.Contains("error MT1006", await EnforceAsync(1, "Late", "--no-restore"));
 
-        await EnforceAsync(0, "Late", "--no-restore", "-p:MemTraceAnalysisLevel=0.8");
-        Assert.Contains(
-            "Checked at analysis level 0.8. Level 1.0 has more checks: try it with -p MemTraceAnalysisLevel=1.0.",
-            await tool.MemTraceAsync(0, "check", "Late", "--no-restore", "-p", "MemTraceAnalysisLevel=0.8")
-        );
-
         await tool.MemTraceAsync(0, "fix", "Late", "--no-restore");
-        await EnforceAsync(0, "Late", "--no-restore", Latest);
+        await EnforceAsync(0, "Late", "--no-restore");
     }
 
     [Fact]
@@ -84,25 +77,24 @@ public sealed class InstalledGateTests(InstalledTool tool)
     [Fact]
     public async Task BuildThatFollowsReferences_PassesAfterABaseline_AndAfterAMove()
     {
-        const string Follows = "-p:MemTraceFollowReferences=true";
         const string ReferenceToEngine = """<ProjectReference Include="../Engine/Engine.csproj" />""";
         tool.WriteProject("Layers/Core", items: InstalledTool.Analyzers);
         tool.WriteProject("Layers/Engine", items: InstalledTool.Analyzers + ReferenceToCore);
         tool.WriteProject("Layers/App", items: InstalledTool.Analyzers + ReferenceToEngine);
         tool.WriteSolution("Layers");
         WriteSources("Shop");
-        Assert.Contains("error MT1010: 'Outbox.Items'", await EnforceAsync(1, "Layers", Follows));
+        Assert.Contains("error MT1010: 'Outbox.Items'", await EnforceAsync(1, "Layers"));
 
         var report = await tool.MemTraceAsync(0, "check", "Layers", "--write-baseline", "--no-restore");
         Assert.Contains("Following the references of Engine (2 of 2)", report);
-        await EnforceAsync(0, "Layers", Follows, "--no-restore");
+        await EnforceAsync(0, "Layers", "--no-restore");
 
         WriteSources("Store");
         Assert.Contains(
             "now accepts 'F:Store.Outbox.Items'",
             await tool.MemTraceAsync(0, "check", "Layers", "--no-restore")
         );
-        await EnforceAsync(0, "Layers", Follows, "--no-restore");
+        await EnforceAsync(0, "Layers", "--no-restore");
         Assert.Contains(
             "1 suppression, 0 added, 0 dropped",
             await tool.MemTraceAsync(0, "check", "Layers", "--write-baseline", "--no-restore")

@@ -42,19 +42,20 @@ public sealed class InstalledProjectLayoutTests(InstalledTool tool)
         Assert.DoesNotContain(": warning", await EnforceAsync(0, folder));
     }
 
-    [Theory]
-    [InlineData("Space", "0.9 ")]
-    [InlineData("Lines", "\n  latest\n")]
-    public async Task Level_WithWhiteSpace_FailsTheGateAsWithout(string name, string level)
+    [Fact]
+    public async Task PropertyMemTraceAnalysisLevel_HidesNothing_AndGetsNoFinding()
     {
-        tool.WriteProject($"Levels/{name}", $"<MemTraceAnalysisLevel>{level}</MemTraceAnalysisLevel>", Runtime);
+        tool.WriteProject("Pinned", "<MemTraceAnalysisLevel>0.8</MemTraceAnalysisLevel>", Runtime);
         tool.Write(
-            $"Levels/{name}/Applier.cs",
+            "Pinned/Applier.cs",
             "using MemTrace;\n"
                 + Programs.StoredProgram.Named("Reporting/LateCounts/ConsumerReportsTheQueuedCopy.Faulty").Source
         );
 
-        Assert.Contains("error MT1006", await EnforceAsync(1, $"Levels/{name}"));
+        var log = await EnforceAsync(1, "Pinned");
+
+        Assert.Contains("error MT1006", log);
+        Assert.DoesNotContain("MT4003", log);
     }
 
     [Fact]
@@ -102,11 +103,7 @@ public sealed class InstalledProjectLayoutTests(InstalledTool tool)
     public async Task Watch_NamesAWrapperOfIMemoryCache_InAFewLinesOfProgress(string name, string member, bool isNamed)
     {
         var folder = $"Wrappers/{name}";
-        tool.WriteProject(
-            folder,
-            "<MemTraceLibraryCaches>true</MemTraceLibraryCaches>",
-            Runtime + """<FrameworkReference Include="Microsoft.AspNetCore.App" />"""
-        );
+        tool.WriteProject(folder, "", Runtime + """<FrameworkReference Include="Microsoft.AspNetCore.App" />""");
         tool.Write(
             $"{folder}/Code.cs",
             $$"""

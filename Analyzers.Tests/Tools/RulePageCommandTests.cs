@@ -24,10 +24,5 @@ public sealed class RulePageCommandTests
     public async Task Help_IsTheSameAsTheOption(params string[] command) =>
         Assert.Equal(await OutputAsync([.. command, "--help"]), await OutputAsync(["help", .. command]));
 
-    private static Task<string> OutputAsync(params string[] args) =>
-        ToolRun.OutputAsync(
-            (words, output, error) => Tool.Program.RunAsync(words, new Terminal(output, error)),
-            args,
-            0
-        );
+    private static Task<string> OutputAsync(params string[] args) => ToolRun.OutputAsync(args, 0);
 }

@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Holders;
-using MemTrace.Analyzers.Tests.Levels;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
@@ -354,7 +353,7 @@ public sealed class SolutionHolderTests : IDisposable
 
         Baseline.Write(await CheckAsync(edited));
 
-        Assert.Equal(kept, BaselineFile.Read(BaselineOf("App")).Count);
+        Assert.Equal(kept, BaselineFile.Read(BaselineOf("App")).Count(entry => entry.Rule == "MT1010"));
     }
 
     [Fact]
@@ -363,13 +362,17 @@ public sealed class SolutionHolderTests : IDisposable
         const string OtherCut =
             "public unsafe class Skipper(LENDER pages) { byte* _at; public void Skip() { fixed (byte* start = pages.Get(2)) _at = start; } }";
         const string OtherLender = "public interface ITiles { [LendsMemory] byte[] Get(int id); }";
-        Baseline.Write(await CheckAsync(AtLatestLevel(AnalysisLevelTests.AtLimit)));
+        Baseline.Write(await CheckAsync(Load("App", Rules.StoppedAnalysisTests.AtLimit)));
 
-        var moved = await CheckAsync(AtLatestLevel(OtherCut.Replace("LENDER", "IPages") + AnalysisLevelTests.AtLimit));
-        var added = await CheckAsync(
-            AtLatestLevel(AnalysisLevelTests.AtLimit + OtherLender + OtherCut.Replace("LENDER", "ITiles"))
+        var moved = await CheckAsync(
+            Load("App", OtherCut.Replace("LENDER", "IPages") + Rules.StoppedAnalysisTests.AtLimit)
         );
-        var ended = await CheckAsync(AtLatestLevel(AnalysisLevelTests.AtLimit.Replace("_position = start;", "{ }")));
+        var added = await CheckAsync(
+            Load("App", Rules.StoppedAnalysisTests.AtLimit + OtherLender + OtherCut.Replace("LENDER", "ITiles"))
+        );
+        var ended = await CheckAsync(
+            Load("App", Rules.StoppedAnalysisTests.AtLimit.Replace("_position = start;", "{ }"))
+        );
 
         var entry = Assert.Single(BaselineFile.Read(BaselineOf("App")));
         Assert.Equal(("MT5002/lender", "M:IPages.Get(System.Int32)~System.Byte[]"), (entry.Rule, entry.Member));
@@ -377,19 +380,15 @@ public sealed class SolutionHolderTests : IDisposable
         Assert.Empty(CheckedBaseline.AllOf(moved).Single().Notes());
         Assert.Contains(added.Findings, finding => finding is { Rule.Id: "MT5002", LimitOf: "ITiles.Get" });
         Assert.EndsWith("accepts nothing in this check.", Assert.Single(CheckedBaseline.AllOf(ended).Single().Notes()));
-
-        LoadedProject AtLatestLevel(string source) => Load("App", source) with { Options = AtLevel.Latest };
     }
 
-    [Theory]
-    [InlineData("0.8")]
-    [InlineData("0.9")]
-    public void QueueWhoseConsumerReports_IsNotCalledCounted_AtAnyLevel(string level)
+    [Fact]
+    public void QueueWhoseConsumerReports_IsNotCalledCounted()
     {
         var source = StoredProgram.Named("Reporting/LateCounts/ConsumerReportsTheQueuedCopy.Faulty").Source;
         using var output = new StringWriter();
 
-        HolderSection.Of([Load("App", source) with { Options = AtLevel.Named(level) }]).WriteNamed("_pending", output);
+        HolderSection.Of([Load("App", source)]).WriteNamed("_pending", output);
 
         Assert.Contains("'Applier._pending': uncounted", output.ToString());
         Assert.Contains("they wait before their count begins", output.ToString());

@@ -120,7 +120,6 @@ public sealed class ToolArgumentTests : IDisposable
 
     private Task<string> RunAsync(string line, int exitCode) =>
         ToolRun.OutputAsync(
-            (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
             [.. line.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Replace("~", _folder.Path))],
             exitCode
         );

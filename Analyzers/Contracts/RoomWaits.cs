@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.Analyzers.Contracts;
 
@@ -21,18 +22,31 @@ internal sealed class RoomWaits(
     /// <param name="count">The code that counts the bytes.</param>
     public bool MayBeFor(IReadOnlyList<IOperation> member, SyntaxNode wait, SyntaxNode count)
     {
-        if (count.SyntaxTree != wait.SyntaxTree || count.SpanStart < wait.Span.End)
+        var cannotBeRefused = member.Any(step =>
+            step.Syntax == count && step is IInvocationOperation { TargetMethod.ReturnsVoid: true }
+        );
+        if (
+            count.SyntaxTree != wait.SyntaxTree
+            || wait.Contains(count)
+            || (count.SpanStart < wait.Span.End && !cannotBeRefused)
+        )
             return true;
 
-        // The tests and loops around the wait belong to it, unless they are around the count too.
-        var withTests = wait.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(count)).Last();
-        return OperandsOf(withTests, member).Overlaps(OperandsOf(count, member));
+        // The tests and loops around the wait belong to it, unless they are around the count too. What follows it belongs to it only in a loop.
+        var around = wait.AncestorsAndSelf().TakeWhile(outer => !outer.Contains(count)).ToList();
+        var end = (around.FindLast(IsLoop) ?? wait).Span.End;
+        var withTests = TextSpan.FromBounds(around[^1].SpanStart, end);
+        return OperandsOf(withTests, member).Overlaps(OperandsOf(count.Span, member));
+
+        bool IsLoop(SyntaxNode outer) => member.Any(step => step is ILoopOperation && step.Syntax == outer);
     }
 
     /// <summary>The numbers and accounts that some code reads: itself, through its locals, or in the fields of the classes that it calls.</summary>
-    private HashSet<ISymbol> OperandsOf(SyntaxNode code, IReadOnlyList<IOperation> member)
+    private HashSet<ISymbol> OperandsOf(TextSpan code, IReadOnlyList<IOperation> member)
     {
-        var own = Graphs.Closure(member.Where(step => code.Contains(step.Syntax)), step => InitializerOf(step, member));
+        var own = Graphs.Closure(member.Where(step => code.Contains(step.Syntax.Span)), step =>
+            InitializerOf(step, member)
+        );
         var inCallees = own.SelectMany(CalleeOf).SelectMany(WithHelpers).SelectMany(operationsOf).Where(ReadsState);
         return new(own.Concat(inCallees).Where(IsOperand).SelectMany(SymbolOf), SymbolEqualityComparer.Default);
     }

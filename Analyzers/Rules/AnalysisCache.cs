@@ -35,7 +35,7 @@ internal static class AnalysisCache
         (
             BuildProperties.ChecksPools(options),
             BuildProperties.FollowsReferences(options),
-            BuildProperties.LevelOf(options),
+            BuildProperties.IsTestProject(options),
             BuildProperties.IsForNativeAot(options),
             BuildProperties.ChecksLibraryCaches(options)
         );

@@ -37,8 +37,7 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT1006HeldAcrossSuspension = Create(
         "MT1006", RuleCategory.Reporting, "Copy waits before it is reported",
         "{0} before it is counted{1}. {2}.",
-        "The bytes are missing from the trace while they wait in a queue or in a suspended method, which is when they pile up. This rule is a warning from analysis level 0.9.",
-        DiagnosticSeverity.Info);
+        "The bytes are missing from the trace while they wait in a queue or in a suspended method, which is when they pile up.");
 
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
         "MT1007", RuleCategory.Reporting, "Cached bytes are kept without being reported",
@@ -172,7 +171,7 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT5002AnalysisStopped = Create(
         "MT5002", RuleCategory.Undecided, "The analysis has stopped",
         "The analysis of {0} has stopped{1}. {2}.",
-        "The analysis has reached one of its limits. A fault behind that place would pass the build. At older analysis levels, this is MT5001.");
+        "The analysis has reached one of its limits. A fault behind that place would pass the build.");
 
     public static DiagnosticDescriptor AsWarning(DiagnosticDescriptor rule) =>
         Create(rule.Id, rule.Category, $"{rule.Title}", $"{rule.MessageFormat}", $"{rule.Description}");

@@ -30,12 +30,7 @@ internal sealed class PathAnalysis
         );
         Project = new(cancellation =>
             Contracts.Get(cancellation) is { } contracts
-                ? new(
-                    compilation,
-                    contracts,
-                    checksPools ? [.. files, typeof(PoolAnnotations)] : [.. files],
-                    BuildProperties.LevelOf(options)
-                )
+                ? new(compilation, contracts, checksPools ? [.. files, typeof(PoolAnnotations)] : [.. files])
                 : null
         );
     }

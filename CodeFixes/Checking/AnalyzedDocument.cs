@@ -62,7 +62,7 @@ internal sealed class AnalyzedDocument
 
     public TypeShapes Shapes { get; }
 
-    public SourceLayout Layout => _layout ??= new SourceLayout(Text);
+    public SourceLayout Layout => _layout ??= new SourceLayout(Text, Root);
 
     public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
 

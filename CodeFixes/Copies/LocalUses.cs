@@ -80,6 +80,22 @@ internal static class LocalUses
     private static bool IsInserted(Fault fault, SyntaxNode use) =>
         fault.Changes.Exists(change => change.Inserts && ElementParts.Of(fault, change).Any(part => part.Code == use));
 
+    /// <summary>The uses that read the bytes or pass them to a call. A test, a number about the copy, a store and a count are none.</summary>
+    public static IEnumerable<SyntaxNode> OfBytes(Fault fault) =>
+        from use in Of(fault, fault.Local)
+        where use.SpanStart >= fault.Acquisition.Span.End && Bodies.Around(use) == Bodies.Around(fault.Acquisition)
+        where !fault.Calls.Reports.Concat(fault.Calls.Releases).Any(count => count.Host.Contains(use))
+        where
+            use.Parent switch
+            {
+                MemberAccessExpressionSyntax access => fault.TypeOf(access) is not { } member
+                    || !PlainTypes.IsScalar(member),
+                ArgumentSyntax argument => !argument.RefKindKeyword.IsKind(SyntaxKind.OutKeyword)
+                    && !IsInserted(fault, use),
+                var other => other is ElementAccessExpressionSyntax or CommonForEachStatementSyntax,
+            }
+        select use;
+
     /// <summary>The acquisition, and every use of the local that holds the copy.</summary>
     public static IEnumerable<SyntaxNode> All(Fault fault) => Of(fault, fault.Local).Prepend(fault.Acquisition);
 

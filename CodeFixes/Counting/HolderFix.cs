@@ -17,6 +17,10 @@ internal static class HolderFix
                 fault,
                 "no fix counts a background task. Add the bytes before it starts, and subtract them in its 'finally' block."
             ),
+            { KindOfHolder: HolderKind.Buffer } => Refused(
+                fault,
+                "no fix counts a local buffer. Write each entry straight to its destination, or add the bytes at each write and subtract their sum in a 'finally' block."
+            ),
             _ => [],
         };
 

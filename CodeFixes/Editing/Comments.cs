@@ -25,9 +25,6 @@ internal static class Comments
         return comments;
     }
 
-    public static bool Exist(SyntaxNode statement) =>
-        Start(statement) != statement.SpanStart || End(statement) != statement.Span.End;
-
     /// <summary>The start of the statement, including its comments.</summary>
     public static int Start(SyntaxNode statement) =>
         Above(statement) is [var first, ..] ? first.SpanStart : statement.SpanStart;
@@ -40,6 +37,16 @@ internal static class Comments
             .Select(comment => comment.Span.End)
             .DefaultIfEmpty(statement.Span.End)
             .Max();
+
+    /// <summary>New text for a position, with some comments in front of it.</summary>
+    public static string Before(string text, IEnumerable<SyntaxTrivia> comments, int position, SourceLayout layout)
+    {
+        var nextLine = layout.EndOfLine + layout.IndentAt(position);
+        var front = string.Concat(
+            comments.Select(comment => comment + (comment.IsKind(SyntaxKind.SingleLineCommentTrivia) ? nextLine : " "))
+        );
+        return front.Length == 0 ? text : (layout.FollowsSpace(position) ? "" : " ") + front + text.TrimStart();
+    }
 
     public static bool IsComment(SyntaxTrivia trivia) =>
         trivia.Kind() is SyntaxKind.SingleLineCommentTrivia or SyntaxKind.MultiLineCommentTrivia;

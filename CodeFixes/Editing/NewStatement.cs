@@ -51,7 +51,8 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
         if (!IsBraced(layout))
         {
             yield return indent + Head;
-            yield return indent + layout.Unit + Body[0].Head;
+            foreach (var line in Body[0].Lines(indent + layout.Unit, layout))
+                yield return line;
             yield break;
         }
 
@@ -67,7 +68,7 @@ internal sealed record NewStatement(string Head, ImmutableArray<NewStatement> Bo
 
     /// <summary>The statement ends with a brace: a single line under a head stands without braces where the file writes it so.</summary>
     public bool IsBraced(SourceLayout layout) =>
-        !Body.IsDefault && !(layout.OmitsBraces && !NeedsBraces && Body is [{ Body.IsDefault: true, Comments.IsEmpty: true, Remark: "", Prelude: null }]);
+        !Body.IsDefault && !(layout.OmitsBraces && !NeedsBraces && Body is [{ Body.IsDefault: true, Prelude: null }]);
 
     /// <summary>The statement on one line.</summary>
     public string OnOneLine() => Prelude is not null ? Prelude + " " + (this with { Prelude = null }).OnOneLine()

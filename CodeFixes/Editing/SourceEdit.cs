@@ -61,7 +61,7 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         get
         {
             var ordered = new List<TextChange>();
-            foreach (var change in _changes.Concat(Removals()).OrderBy(static change => change.Span.Start).ThenBy(static change => change.Span.End))
+            foreach (var change in _changes.Select(WithComments).Concat(Removals()).OrderBy(static change => change.Span.Start).ThenBy(static change => change.Span.End))
             {
                 if (ordered.Count != 0 && ordered[ordered.Count - 1] is var last)
                 {
@@ -82,8 +82,8 @@ internal sealed class SourceEdit(AnalyzedDocument source)
         }
     }
 
-    /// <summary>Whether the edit changes something, leaves no empty body, and loses no comment other than those of the code that it removes or rewrites.</summary>
-    public bool IsPossible => (!Changes.IsEmpty || (_changes.Count == 0 && _others.Count != 0)) && !_changes.Exists(LosesComment) && !_removed.Any(NegatesCommentedTest)
+    /// <summary>Whether the edit changes something, and leaves no empty body.</summary>
+    public bool IsPossible => (!Changes.IsEmpty || (_changes.Count == 0 && _others.Count != 0))
         && !Removals().Any(static removal => removal.NewText == EmptyBlock);
 
     /// <summary>The edit for the file that a node stands in.</summary>
@@ -290,13 +290,14 @@ internal sealed class SourceEdit(AnalyzedDocument source)
 
     private static bool IsInList(StatementSyntax statement) => statement.Parent is BlockSyntax or SwitchSectionSyntax or GlobalStatementSyntax;
 
-    private bool LosesComment(TextChange change) => !change.Span.IsEmpty && source.Root.DescendantTrivia(change.Span).Any(trivia =>
-        Comments.IsComment(trivia) && change.Span.Contains(trivia.Span) && !_outdated.Exists(span => span.Contains(trivia.Span))
-        && !_changes.Exists(other => other.NewText!.Contains(trivia.ToString())));
-
-    /// <summary>Removing the first branch of an <c>if</c> negates its condition. A comment above it may describe either branch.</summary>
-    private bool NegatesCommentedTest(StatementSyntax removed) =>
-        Emptied(removed).Parent is IfStatementSyntax { Else: not null } test && !_removed.Contains(test) && Comments.Above(test).Count != 0;
+    /// <summary>A comment that the change would overwrite goes in front of the new text, unless it is outdated or the edit has it elsewhere.</summary>
+    private TextChange WithComments(TextChange change)
+    {
+        var lost = source.Root.DescendantTrivia(change.Span).Where(trivia =>
+            Comments.IsComment(trivia) && change.Span.Contains(trivia.Span) && !_outdated.Exists(span => span.Contains(trivia.Span))
+            && !_changes.Exists(other => other.NewText!.Contains(trivia.ToString())));
+        return change.Span.IsEmpty ? change : new TextChange(change.Span, Comments.Before(change.NewText!, lost, change.Span.Start, _layout));
+    }
 
     /// <summary>The inner ones of what is removed go with the outer ones; a branch that nothing is left of goes with them.</summary>
     private IEnumerable<TextChange> Removals()

@@ -1,11 +1,12 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.CodeFixes.Editing;
 
 /// <summary>How a file is laid out: its line ends and its indentation.</summary>
-internal sealed class SourceLayout(SourceText text)
+internal sealed class SourceLayout(SourceText text, SyntaxNode root)
 {
     /// <summary>What the file's first line ends with.</summary>
     public string EndOfLine { get; } = EndOfLineOf(text);
@@ -17,7 +18,7 @@ internal sealed class SourceLayout(SourceText text)
     public bool OpensBehindHead { get; } = DoesOpenBehindHead(text);
 
     /// <summary>A statement that stands alone under a condition or loop has no braces.</summary>
-    public bool OmitsBraces { get; } = DoesOmitBraces(text);
+    public bool OmitsBraces { get; } = DoesOmitBraces(root);
 
     /// <summary>What goes between a head and the first line of its block.</summary>
     public string Open(string indent) => OpensBehindHead ? " {" + EndOfLine : EndOfLine + indent + "{" + EndOfLine;
@@ -44,6 +45,8 @@ internal sealed class SourceLayout(SourceText text)
         return true;
     }
 
+    public bool FollowsSpace(int position) => position == 0 || char.IsWhiteSpace(text[position - 1]);
+
     /// <summary>Whether the line ends after this trivia.</summary>
     public static bool EndsLine(SyntaxTriviaList trivia) => trivia.Any(static part => part.IsKind(SyntaxKind.EndOfLineTrivia));
 
@@ -69,25 +72,16 @@ internal sealed class SourceLayout(SourceText text)
         return behind > below;
     }
 
-    private static bool DoesOmitBraces(SourceText text)
+    /// <summary>The syntax decides, so that a comment or a blank line changes no token of a fix.</summary>
+    private static bool DoesOmitBraces(SyntaxNode root)
     {
-        var lines = text.Lines.Select(line => text.ToString(line.Span).Trim()).ToArray();
-        var (without, with) = (0, 0);
-        for (var line = 0; line + 3 < lines.Length; line++)
-        {
-            if (!IsHead(lines[line]))
-                continue;
-            if (lines[line + 1].EndsWith(";", StringComparison.Ordinal))
-                without++;
-            else if (lines[line + 1] == "{" && lines[line + 3] == "}")
-                with++;
-        }
-
-        return without > with;
+        var bodies = root.DescendantNodes().OfType<StatementSyntax>().Where(static body => IsHead(body.Parent) && EndsLine(body.GetFirstToken().GetPreviousToken().TrailingTrivia)).ToList();
+        return bodies.Count(IsSimple) > bodies.Count(static body => body is BlockSyntax { Statements: [var only] } && IsSimple(only));
     }
 
-    private static bool IsHead(string line) =>
-        line == "else" || (line.EndsWith(")", StringComparison.Ordinal) && new[] { "if (", "else if (", "foreach (", "for (", "while (" }.Any(head => line.StartsWith(head, StringComparison.Ordinal)));
+    private static bool IsHead(SyntaxNode? code) => code is IfStatementSyntax or ElseClauseSyntax or CommonForEachStatementSyntax or ForStatementSyntax or WhileStatementSyntax;
+
+    private static bool IsSimple(StatementSyntax statement) => statement is not BlockSyntax && !statement.ChildNodes().OfType<StatementSyntax>().Any();
 
     private static string UnitOf(SourceText text)
     {

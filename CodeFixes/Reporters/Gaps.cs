@@ -9,11 +9,16 @@ namespace MemTrace.CodeFixes.Reporters;
 
 /// <summary>A place where statements can be inserted.</summary>
 /// <param name="Position">The new statements run before the code that follows this position.</param>
+/// <param name="Neighbor">The code that runs just before them, or just after them.</param>
 /// <param name="Write">Inserts them.</param>
-internal sealed record Gap(int Position, Func<NewStatement[], SourceEdit> Write)
+internal sealed record Gap(int Position, SyntaxNode Neighbor, Func<NewStatement[], SourceEdit> Write)
 {
     /// <summary>They can name what is in scope here. The end of a statement is already outside the scope around it.</summary>
     public int Scope { get; init; } = Position;
+
+    /// <summary>Whether some code can run before the new statements, in the same iteration of the loops around both.</summary>
+    public bool Follows(SyntaxNode code, CodeOrder order) =>
+        code.SpanStart < Position && (Neighbor.Contains(code) || order.IsBefore(code, Neighbor));
 }
 
 /// <summary>Finds the gaps along the path of a finding. The check decides which of them lie on that path alone.</summary>
@@ -78,7 +83,7 @@ internal sealed class Gaps
         if (_fault.IsAboutRelease && node.FirstAncestorOrSelf<StatementSyntax>() is ExpressionStatementSyntax final)
             yield return After(final);
         if (_fault.IsAboutRelease && node is ReturnStatementSyntax { Expression: { } value } exit && Reads(value))
-            yield return new(value.Span.End, statements =>
+            yield return new(value.Span.End, value, statements =>
                 Edit().ReplaceStatement(exit, LateReturn.Statements(exit, value.ToString(), statements))
             )
             {
@@ -122,14 +127,16 @@ internal sealed class Gaps
         };
 
     private Gap NewElse(IfStatementSyntax test) =>
-        new(test.Span.End, statements => WithoutTest(test, statements) ?? Edit().AddElse(test, statements));
+        new(test.Span.End, test.Condition, statements =>
+            WithoutTest(test, statements) ?? Edit().AddElse(test, statements)
+        );
 
     /// <summary>The report without the test around it. Null if the test decides anything else.</summary>
     private SourceEdit? WithoutTest(IfStatementSyntax test, NewStatement[] statements)
     {
         var inner = test.Statement is BlockSyntax { Statements: [var only] } ? only : test.Statement;
         var isSame = statements is [{ Body.IsDefault: true } line] && inner.ToString() == line.Head;
-        if (test.Parent is ElseClauseSyntax || !isSame || Comments.Exist(inner))
+        if (test.Parent is ElseClauseSyntax || !isSame)
             return null;
         if (Effects.IsPure(test.Condition))
             return Edit().DropComments(test).ReplaceStatement(test, NewStatement.Moved(inner));
@@ -144,13 +151,13 @@ internal sealed class Gaps
     }
 
     private Gap Before(StatementSyntax statement) =>
-        new(statement.SpanStart, statements => Edit().InsertBefore(statement, statements));
+        new(statement.SpanStart, statement, statements => Edit().InsertBefore(statement, statements));
 
     private Gap After(StatementSyntax statement) =>
-        new(statement.Span.End, statements => Edit().InsertAfter(statement, statements));
+        new(statement.Span.End, statement, statements => Edit().InsertAfter(statement, statements));
 
     private Gap AtStart(StatementSyntax body) =>
-        new(body is BlockSyntax block ? block.OpenBraceToken.Span.End : body.SpanStart, statements =>
+        new(body is BlockSyntax block ? block.OpenBraceToken.Span.End : body.SpanStart, body, statements =>
             Edit().InsertAtStart(body, statements)
         );
 

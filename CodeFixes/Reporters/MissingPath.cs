@@ -33,9 +33,12 @@ internal static class MissingPath
         }
     }
 
-    /// <summary>The new statements must run only once, and a release must come after the last use.</summary>
+    /// <summary>The new statements must run only once. A report must come before the first use, and a release after the last.</summary>
     private static bool IsSafe(Fault fault, CopyPlace place, Gap gap) =>
-        !RepeatsForEachElement(fault, place, gap.Position) && !(fault.IsAboutRelease && IsReadAfter(fault, place, gap.Position));
+        !RepeatsForEachElement(fault, place, gap.Position) && !(fault.IsAboutRelease ? IsReadAfter(fault, place, gap.Position) : IsUsedBefore(fault, gap));
+
+    private static bool IsUsedBefore(Fault fault, Gap gap) =>
+        LocalUses.OfBytes(fault).Any(use => gap.Follows(use, CodeOrder.Around(fault, fault.Acquisition)));
 
     /// <summary>
     /// A path that runs to its end has dealt with the other elements of a collection, if any code does. Statements about all elements

@@ -23,7 +23,7 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
         if (fault.IsKept)
             yield return Ownership.Proposal(fault);
         // One report right after the copy is made reads best, and holds when an exception leaves.
-        yield return new FixProposal($"Count {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, Once)) { MayNeedRelease = true };
+        yield return new FixProposal($"Count {fault.CopyName} once, right after it is created", "MemTrace.MT1002.Once", Everywhere(fault, ReportMoves.OnceAfterAcquisition)) { MayNeedRelease = true };
         foreach (var proposal in LocalCopyFix.Proposals(fault))
             yield return proposal;
         yield return new FixProposal($"Add the size of {fault.CopyName} right after it is created", "MemTrace.MT1002.Earlier", EarlyAdditionEdit.Edits(fault));
@@ -32,9 +32,6 @@ public sealed class MT1002ReportFix() : MemTraceFix("MT1002")
         foreach (var proposal in TraceChoice.Proposals(fault, "MemTrace.MT1002.Path", " on the path that misses it", static chosen => Everywhere(chosen, MissingPath.Edits)))
             yield return proposal with { MayTakeSeveral = true, MayNeedRelease = true };
     }
-
-    /// <summary>A report with a comment stays where it is. The comment may say when it runs, and that would change.</summary>
-    private static IEnumerable<SourceEdit> Once(Fault fault) => fault.Calls.Reports.Any(static report => Comments.Exist(report.Host)) ? [] : ReportMoves.OnceAfterAcquisition(fault);
 
     /// <summary>Where the copy is made, then where it is passed to.</summary>
     private static IEnumerable<SourceEdit> Everywhere(Fault fault, Func<Fault, IEnumerable<SourceEdit>> edits) =>

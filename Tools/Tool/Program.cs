@@ -38,7 +38,7 @@ internal static class Program
             new HelpOption { Action = new HelpWithExamples() },
             new VersionOption(),
         };
-        return new CommandRunner(Usage, ExitCode.NotChecked).RunAsync(
+        return new CommandRunner(Usage).RunAsync(
             root,
             explain.WithDefaultPath(args[..end]),
             terminal.Output,

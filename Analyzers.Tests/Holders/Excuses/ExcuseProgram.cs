@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 
@@ -10,7 +9,7 @@ namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 /// <remarks>
 /// A section starts with <c>== Excuse</c> or <c>== Excuse: topic</c>, and has the members of a class. Each line with a sign gives one
 /// program, together with the lines that have none. <c>LENDS</c> and <c>ACCEPTED</c> stand for attributes, and <c>Copy()</c> for a new copy of a cached page.
-/// <c>FORTY«code»</c> repeats some code, and the line <c>// latest level</c> selects that level.
+/// <c>FORTY«code»</c> repeats some code.
 /// </remarks>
 /// <param name="Excuse">The name of the excuse.</param>
 /// <param name="Sign"><c>+</c> is correct, <c>-</c> gets a warning, and <c>?</c> is faulty and gets at least MT5001.</param>
@@ -49,9 +48,6 @@ internal sealed partial record ExcuseProgram(string Excuse, char Sign, string Me
         ).ToDictionary();
 
     public bool IsCorrect => Sign == '+';
-
-    public AnalyzerOptions Options =>
-        Members.Contains("// latest level", StringComparison.Ordinal) ? AtLevel.Latest : new([]);
 
     public Compilation Compile(bool isGrowingOnly)
     {

@@ -37,10 +37,7 @@ public sealed class ExcuseTests
         var program = ExcuseProgram.All[name];
         var project = program.Compile(isGrowingOnly: true);
 
-        var verdicts = HolderRun
-            .At(program.Options, project)
-            .SelectMany(holder => holder.Stores, (_, store) => store.Verdict)
-            .ToList();
+        var verdicts = HolderRun.In(project).SelectMany(holder => holder.Stores, (_, store) => store.Verdict).ToList();
 
         // What a cache does with its own entries is not listed.
         if (program.Excuse is "InternalRead" or "StorageItself" or "KeyOfEntry")
@@ -51,7 +48,7 @@ public sealed class ExcuseTests
             Assert.Empty(
                 verdicts.Where(verdict => verdict.State == HolderState.Undecided).Select(verdict => verdict.Excuse)
             );
-        Assert.DoesNotContain(await AllAnalyzers.RunAsync(project, program.Options), IsWarning);
+        Assert.DoesNotContain(await AllAnalyzers.RunAsync(project, new([])), IsWarning);
     }
 
     [Theory]
@@ -63,8 +60,8 @@ public sealed class ExcuseTests
         {
             var project = program.Compile(isGrowingOnly);
 
-            Assert.Contains(HolderRun.At(program.Options, project), holder => holder.State >= HolderState.LeftToPaths);
-            Assert.Contains(await AllAnalyzers.RunAsync(project, program.Options), finding =>
+            Assert.Contains(HolderRun.In(project), holder => holder.State >= HolderState.LeftToPaths);
+            Assert.Contains(await AllAnalyzers.RunAsync(project, new([])), finding =>
                 IsWarning(finding) || (program.Sign == '?' && finding.Id == "MT5001")
             );
         }

@@ -358,7 +358,7 @@ namespace TouchedSetNeverLosesEntries.Faulty
     }
 }
 
-namespace VictimWaitsInUncountedQueue.Undecided
+namespace VictimWaitsInUncountedQueue.Faulty
 {
     public sealed record Page(string Key, byte[] Data);
 
@@ -378,7 +378,7 @@ namespace VictimWaitsInUncountedQueue.Undecided
             _bytes += page.Data.Length;
         }
 
-        private readonly Queue<Page> _dirty = new(); // undecided
+        private readonly Queue<Page> _dirty = new(); // uncounted
 
         public void Evict(int id)
         {

@@ -389,7 +389,7 @@ namespace SameFlagGuardsCountAndStore.Correct
     }
 }
 
-namespace CountBeginsAfterTheWait.Undecided
+namespace CountBeginsAfterTheWait.Faulty
 {
     public sealed record Page(byte[] Data);
 
@@ -404,7 +404,7 @@ namespace CountBeginsAfterTheWait.Undecided
         public async Task SendAsync(Task turn, Stream peer)
         {
             var copy = cache.Get(1).Data.ToArray();
-            await turn; // undecided
+            await turn; // uncounted
             using var room = await trace.ReserveAsync(copy.Length);
             await peer.WriteAsync(copy);
         }

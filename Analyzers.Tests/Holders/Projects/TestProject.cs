@@ -41,9 +41,6 @@ internal sealed record TestProject(string Name, string Source, params TestProjec
     /// <summary>The alias under which other projects reference it.</summary>
     public string Alias { get; init; } = "global";
 
-    /// <summary>Its analysis level, if it is the analyzed project.</summary>
-    public string Level { get; init; } = "";
-
     public bool TargetsNetStandard { get; init; }
 
     /// <summary>It has no list, and other projects reference only its assembly.</summary>
@@ -126,13 +123,7 @@ internal sealed record TestProject(string Name, string Source, params TestProjec
                 .. copied.Select((file, index) => new TextFile($"{index}.memtrace", file.Text)),
                 .. Files().Where(file => file.Key == "annotations").Select(file => new TextFile(file.Path, file.Text)),
             ],
-            new TestOptions(
-                new Dictionary<string, string>
-                {
-                    [BuildProperties.FollowReferences] = follows.ToString(),
-                    [AtLevel.Key] = Level,
-                }
-            )
+            new TestOptions(new Dictionary<string, string> { [BuildProperties.FollowReferences] = follows.ToString() })
         );
     }
 

@@ -59,7 +59,6 @@ public sealed class HolderReuseTests
             (_project.ReplaceReference(library, library.WithAliases(["Other"])), null),
             (_project.WithOptions(_project.Options.WithOverflowChecks(true)), null),
             (_project, new([new TextFile("/MemTrace.Annotations.txt", "")])),
-            (_project, Setting(BuildProperties.LibraryCaches, true)),
             (_project, Setting(BuildProperties.FollowReferences, true)),
         ];
 

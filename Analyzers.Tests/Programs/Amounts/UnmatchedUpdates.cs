@@ -461,7 +461,7 @@ namespace WriteIsCanceled.Faulty
 
         public async Task PostAsync(byte[] item, CancellationToken token)
         {
-            _bytes += item.Length; // MT2002
+            _bytes += item.Length; // MT2008
             await _frames.Writer.WriteAsync(item, token);
         }
 

@@ -1,6 +1,5 @@
 namespace ListOfAGenericCache.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Entry<T>
     {
         public string Key = "";
@@ -48,7 +47,6 @@ namespace ListOfAGenericCache.Correct
 
 namespace ListOfAGenericCache_OutlivesTheEntries.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Entry<T>
     {
         public string Key = "";

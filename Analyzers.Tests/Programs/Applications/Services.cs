@@ -559,7 +559,7 @@ namespace ImportWithOptions_CheckNeverReported.Faulty
     }
 }
 
-namespace Hosted_StopAndDispose.Correct
+namespace Hosted_StopAndDispose.Late
 {
     public interface IHostedService
     {
@@ -602,7 +602,7 @@ namespace Hosted_StopAndDispose.Correct
         public Task StartAsync(CancellationToken ct)
         {
             foreach (var title in titles)
-                _pending.Add(cache.Render(title));
+                _pending.Add(cache.Render(title)); // MT1006
             return Task.CompletedTask;
         }
 
@@ -665,7 +665,7 @@ namespace Hosted_StopAndDispose_NotCleared.Faulty
         public Task StartAsync(CancellationToken ct)
         {
             foreach (var title in titles)
-                _pending.Add(cache.Render(title));
+                _pending.Add(cache.Render(title)); // MT1006
             return Task.CompletedTask;
         }
 

@@ -790,7 +790,7 @@ namespace AsyncLeaseAwaitUsingTimeoutKeepsBuffer.Faulty
     }
 }
 
-namespace PendingAppendBuffer.Correct
+namespace PendingAppendBuffer.Late
 {
     public sealed class PendingWrites
     {
@@ -841,7 +841,7 @@ namespace PendingAppendBuffer.Correct
         {
             lock (_gate)
             {
-                _pending.Add(_source.Collect());
+                _pending.Add(_source.Collect()); // MT1006
                 if (_memory.Low || _pending.Count > 16)
                     Settle();
             }

@@ -545,7 +545,7 @@ namespace HandlerReleasesAfterOneKindOfFailure.Faulty
         [OwnsMemory(MemoryPortion.None)]
         private readonly Channel<CachedEntries> _queue = Channel.CreateBounded<CachedEntries>(4);
 
-        public async Task PostAsync([OwnsMemory(MemoryPortion.None)] CachedEntries batch, CancellationToken token) // MT2002
+        public async Task PostAsync([OwnsMemory(MemoryPortion.None)] CachedEntries batch, CancellationToken token) // MT2001
         {
             try
             {

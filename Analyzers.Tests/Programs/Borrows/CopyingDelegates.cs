@@ -1,6 +1,5 @@
 namespace OnlyTargetCopies.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IBlocks
     {
         [LendsMemory(GrowingOnly = true)]
@@ -24,7 +23,6 @@ namespace OnlyTargetCopies.Faulty
 
 namespace MethodGroupCopies.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IBlocks
     {
         [LendsMemory(GrowingOnly = true)]
@@ -50,7 +48,6 @@ namespace MethodGroupCopies.Faulty
 
 namespace UnknownTarget.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IBlocks
     {
         [LendsMemory(GrowingOnly = true)]
@@ -73,7 +70,6 @@ namespace UnknownTarget.Faulty
 
 namespace OnlyTargetReads.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IBlocks
     {
         [LendsMemory(GrowingOnly = true)]

@@ -248,11 +248,11 @@ namespace OwnedCtorParameterToBorrowingBase.Faulty
     }
 }
 
-namespace Captured_Listed.Correct
+namespace Captured_Listed.Late
 {
     public sealed class Holder([OwnsMemory] List<Batch> all, Trace trace) : IDisposable
     {
-        public void Add(Cache cache) => all.Add(cache.Take());
+        public void Add(Cache cache) => all.Add(cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -266,7 +266,7 @@ namespace Captured_Listed.Faulty
 {
     public sealed class Holder([OwnsMemory] List<Batch> all, Trace trace) : IDisposable
     {
-        public void Add(Cache cache) => all.Add(cache.Take());
+        public void Add(Cache cache) => all.Add(cache.Take()); // MT1006
 
         public void Dispose() // MT3004
         {

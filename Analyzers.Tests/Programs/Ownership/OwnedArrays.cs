@@ -1,4 +1,4 @@
-namespace Array_EverySlotReportedUnlessNull.Correct
+namespace Array_EverySlotReportedUnlessNull.Late
 {
     sealed class Ring(Trace trace) : IDisposable
     {
@@ -8,7 +8,7 @@ namespace Array_EverySlotReportedUnlessNull.Correct
         public void Load(Cache cache, int slot)
         {
             if (_slots[slot] is null)
-                _slots[slot] = cache.Take();
+                _slots[slot] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -31,7 +31,7 @@ namespace Array_SlotOverwritten.Faulty
 
         public void Load(Cache cache, int slot)
         {
-            _slots[slot] = cache.Take(); // MT1001
+            _slots[slot] = cache.Take(); // MT1001, MT1006
         }
 
         public void Dispose()
@@ -45,12 +45,12 @@ namespace Array_SlotOverwritten.Faulty
     }
 }
 
-namespace FixedPairReportedByIndex.Correct
+namespace FixedPairReportedByIndex.Late
 {
     class Store(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        private readonly Batch[] _two = { cache.Take(0, 1), cache.Take(1, 2) };
+        private readonly Batch[] _two = { cache.Take(0, 1), cache.Take(1, 2) }; // MT1006
 
         public void Dispose()
         {
@@ -65,7 +65,7 @@ namespace FixedPairReportedByIndexOne.Faulty
     class Store(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        private readonly Batch[] _two = { cache.Take(0, 1), cache.Take(1, 2) };
+        private readonly Batch[] _two = { cache.Take(0, 1), cache.Take(1, 2) }; // MT1006
 
         public void Dispose() // MT3004
         {
@@ -74,7 +74,7 @@ namespace FixedPairReportedByIndexOne.Faulty
     }
 }
 
-namespace ThisIndexerSetterOwned_ReportsSlot.Correct
+namespace ThisIndexerSetterOwned_ReportsSlot.Late
 {
     public sealed class Table(Trace trace) : IDisposable
     {
@@ -85,7 +85,7 @@ namespace ThisIndexerSetterOwned_ReportsSlot.Correct
         {
             if (_rows[row] is { } old)
                 trace.Report(old);
-            _rows[row] = cache.Take();
+            _rows[row] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -106,7 +106,7 @@ namespace ThisIndexerSetterOwned_OverwritesSlot.Faulty
 
         public void Refresh(Cache cache, int row)
         {
-            _rows[row] = cache.Take(); // MT1001
+            _rows[row] = cache.Take(); // MT1001, MT1006
         }
 
         public void Dispose()
@@ -118,7 +118,7 @@ namespace ThisIndexerSetterOwned_OverwritesSlot.Faulty
     }
 }
 
-namespace RingBufferSlot_SlotReportedFirst.Correct
+namespace RingBufferSlot_SlotReportedFirst.Late
 {
     public sealed class History(Trace trace) : IDisposable
     {
@@ -130,7 +130,7 @@ namespace RingBufferSlot_SlotReportedFirst.Correct
         {
             if (_ring[_next] is { } old)
                 trace.Report(old);
-            _ring[_next] = cache.Take();
+            _ring[_next] = cache.Take(); // MT1006
             _next = (_next + 1) % _ring.Length;
         }
 
@@ -153,7 +153,7 @@ namespace RingBufferSlot_OverwrittenSlot.Faulty
 
         public void Remember(Cache cache)
         {
-            _ring[_next] = cache.Take(); // MT1001
+            _ring[_next] = cache.Take(); // MT1001, MT1006
             _next = (_next + 1) % _ring.Length;
         }
 
@@ -207,7 +207,7 @@ namespace Owner_LeaseArraySetWithoutDispose.Faulty
     }
 }
 
-namespace DisposeContinuesAtEmpty.Correct
+namespace DisposeContinuesAtEmpty.Late
 {
     class Owner(Cache cache, Trace trace) : IDisposable
     {
@@ -217,7 +217,7 @@ namespace DisposeContinuesAtEmpty.Correct
         public void Put(int i)
         {
             if (_slots[i] == null)
-                _slots[i] = cache.Take();
+                _slots[i] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -242,7 +242,7 @@ namespace DisposeBreaksAtEmpty.Faulty
         public void Put(int i)
         {
             if (_slots[i] == null)
-                _slots[i] = cache.Take();
+                _slots[i] = cache.Take(); // MT1006
         }
 
         public void Dispose() // MT5001
@@ -257,12 +257,12 @@ namespace DisposeBreaksAtEmpty.Faulty
     }
 }
 
-namespace CopyOnWrite_SpreadIntoNewArray.Correct
+namespace CopyOnWrite_SpreadIntoNewArray.Late
 {
     class Listeners(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        Batch[] _items = [];
+        Batch[] _items = []; // MT1006
 
         public void Add() => _items = [.. _items, cache.Take()];
 
@@ -391,7 +391,7 @@ namespace Count_PostDecrementOverFieldLeavesOne.Faulty
     }
 }
 
-namespace Ring_OldSlotChargedBeforeReuse.Correct
+namespace Ring_OldSlotChargedBeforeReuse.Late
 {
     class Ring(Cache cache, Trace trace) : IDisposable
     {
@@ -404,7 +404,7 @@ namespace Ring_OldSlotChargedBeforeReuse.Correct
             var i = _next++ % _slots.Length;
             if (_slots[i] is { } old)
                 trace.Report(old);
-            _slots[i] = cache.Take();
+            _slots[i] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -427,7 +427,7 @@ namespace Ring_OldSlotOverwritten.Faulty
         public void Push()
         {
             var i = _next++ % _slots.Length;
-            _slots[i] = cache.Take(); // MT5001
+            _slots[i] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -439,12 +439,12 @@ namespace Ring_OldSlotOverwritten.Faulty
     }
 }
 
-namespace NullableArrayReloadAfterReport.Correct
+namespace NullableArrayReloadAfterReport.Late
 {
     class Store(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        private Batch[]? _all;
+        private Batch[]? _all; // MT1006
 
         public int Reload()
         {
@@ -535,7 +535,7 @@ namespace ReportedLeaseArrayNoDispose.Faulty
     }
 }
 
-namespace ArrayCleared_AfterReports.Correct
+namespace ArrayCleared_AfterReports.Late
 {
     sealed class Columns(Cache cache, Trace trace) : IDisposable
     {
@@ -545,7 +545,7 @@ namespace ArrayCleared_AfterReports.Correct
         public void Load(int i)
         {
             if (_columns[i] == null)
-                _columns[i] = cache.Take();
+                _columns[i] = cache.Take(); // MT1006
         }
 
         public void Clear()
@@ -574,7 +574,7 @@ namespace ArrayCleared_BeforeRefill.Faulty
         public void Load(int i)
         {
             if (_columns[i] == null)
-                _columns[i] = cache.Take();
+                _columns[i] = cache.Take(); // MT1006
         }
 
         public void Clear() => Array.Clear(_columns); // MT1001
@@ -588,7 +588,7 @@ namespace ArrayCleared_BeforeRefill.Faulty
     }
 }
 
-namespace OwnedArrayField_SlotReplacedAfterReport.Correct
+namespace OwnedArrayField_SlotReplacedAfterReport.Late
 {
     public sealed class RingBuffer(Cache cache, Trace trace) : IDisposable
     {
@@ -601,7 +601,7 @@ namespace OwnedArrayField_SlotReplacedAfterReport.Correct
             int slot = _next++ % 16;
             if (_ring[slot] is { } old)
                 trace.Report(old);
-            _ring[slot] = cache.Take(from, from + 1);
+            _ring[slot] = cache.Take(from, from + 1); // MT1006
         }
 
         public void Dispose()
@@ -627,7 +627,7 @@ namespace OwnedArrayField_SlotReplacedBlindly.Faulty
         public void Push(long from)
         {
             int slot = _next++ % 16;
-            _ring[slot] = cache.Take(from, from + 1); // MT5001
+            _ring[slot] = cache.Take(from, from + 1); // MT1006
         }
 
         public void Dispose()
@@ -642,7 +642,7 @@ namespace OwnedArrayField_SlotReplacedBlindly.Faulty
     }
 }
 
-namespace GrowOwnedArray.Correct
+namespace GrowOwnedArray.Late
 {
     class Log(Cache cache, Trace trace) : IDisposable
     {
@@ -658,7 +658,7 @@ namespace GrowOwnedArray.Correct
                 Array.Copy(_items, bigger, _count); // MT5001
                 _items = bigger;
             }
-            _items[_count++] = cache.Take();
+            _items[_count++] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -684,7 +684,7 @@ namespace GrowOwnedArrayNoCopy.Faulty
             {
                 _items = new Batch[_count * 2];
             }
-            _items[_count++] = cache.Take(); // MT5001
+            _items[_count++] = cache.Take(); // MT1006, MT5001
         }
 
         public void Dispose()

@@ -1,4 +1,4 @@
-namespace Indexer_KnownToBeAbsent.Correct
+namespace Indexer_KnownToBeAbsent.Late
 {
     class Pending(Trace trace) : IDisposable
     {
@@ -9,7 +9,7 @@ namespace Indexer_KnownToBeAbsent.Correct
         {
             if (!batches.ContainsKey(index))
             {
-                batches[index] = cache.Take();
+                batches[index] = cache.Take(); // MT1006
             }
         }
 
@@ -36,7 +36,7 @@ namespace Indexer_KnownToBePresent.Faulty
         {
             if (batches.ContainsKey(index))
             {
-                batches[index] = cache.Take(); // MT1001
+                batches[index] = cache.Take(); // MT1001, MT1006
             }
         }
 
@@ -52,7 +52,7 @@ namespace Indexer_KnownToBePresent.Faulty
     }
 }
 
-namespace ConcurrentDictionary_GetOrAddLoserReported.Correct
+namespace ConcurrentDictionary_GetOrAddLoserReported.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
@@ -62,7 +62,7 @@ namespace ConcurrentDictionary_GetOrAddLoserReported.Correct
         public void Load(Cache cache, long index)
         {
             var batch = cache.Take();
-            var kept = _byIndex.GetOrAdd(index, batch);
+            var kept = _byIndex.GetOrAdd(index, batch); // MT1006
             if (!ReferenceEquals(kept, batch))
                 trace.Report(batch);
         }
@@ -97,14 +97,14 @@ namespace ConcurrentDictionary_GetOrAddLoserDropped.Faulty
     }
 }
 
-namespace Dictionary_AddRefusesDuplicates.Correct
+namespace Dictionary_AddRefusesDuplicates.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly Dictionary<long, Batch> _byIndex = new();
 
-        public void Load(Cache cache, long index) => _byIndex.Add(index, cache.Take());
+        public void Load(Cache cache, long index) => _byIndex.Add(index, cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -131,7 +131,7 @@ namespace Dictionary_TryAddIgnored.Faulty
     }
 }
 
-namespace TryGetValueThenRemove_ReportedAndRemoved.Correct
+namespace TryGetValueThenRemove_ReportedAndRemoved.Late
 {
     public sealed class Acks(Cache cache, Trace trace) : IDisposable
     {
@@ -141,7 +141,7 @@ namespace TryGetValueThenRemove_ReportedAndRemoved.Correct
         public void Send(long id)
         {
             var batch = cache.Take();
-            if (!_unacked.TryAdd(id, batch))
+            if (!_unacked.TryAdd(id, batch)) // MT1006
                 trace.Report(batch);
         }
 
@@ -171,7 +171,7 @@ namespace TryGetValueThenRemove_ReportedAndLeftInMap.Faulty
         public void Send(long id)
         {
             var batch = cache.Take();
-            if (!_unacked.TryAdd(id, batch))
+            if (!_unacked.TryAdd(id, batch)) // MT1006
                 trace.Report(batch);
         }
 
@@ -190,7 +190,7 @@ namespace TryGetValueThenRemove_ReportedAndLeftInMap.Faulty
     }
 }
 
-namespace ValueRefInMap_ReportedByRef.Correct
+namespace ValueRefInMap_ReportedByRef.Late
 {
     public sealed class RefMap(Trace trace) : IDisposable
     {
@@ -200,7 +200,7 @@ namespace ValueRefInMap_ReportedByRef.Correct
         public void Set(Cache cache, long key)
         {
             var fresh = cache.Take();
-            if (!_map.TryAdd(key, fresh))
+            if (!_map.TryAdd(key, fresh)) // MT1006
             {
                 trace.Report(_map[key]);
                 _map[key] = fresh;
@@ -225,7 +225,7 @@ namespace ValueRefInMap_OverwrittenByRef.Faulty
         public void Set(Cache cache, long key)
         {
             var fresh = cache.Take();
-            if (!_map.TryAdd(key, fresh))
+            if (!_map.TryAdd(key, fresh)) // MT1006
             {
                 _map[key] = fresh; // MT1001
             }
@@ -239,7 +239,7 @@ namespace ValueRefInMap_OverwrittenByRef.Faulty
     }
 }
 
-namespace TryAdd_RefusedReported.Correct
+namespace TryAdd_RefusedReported.Late
 {
     class Pending(Trace trace) : IDisposable
     {
@@ -249,7 +249,7 @@ namespace TryAdd_RefusedReported.Correct
         public void Keep(Cache cache, long index)
         {
             var batch = cache.Take();
-            if (!batches.TryAdd(index, batch))
+            if (!batches.TryAdd(index, batch)) // MT1006
             {
                 trace.Report(batch);
             }
@@ -292,7 +292,7 @@ namespace TryAdd_RefusedForgotten.Faulty
     }
 }
 
-namespace ConcurrentAddOrUpdate_UpdateReportsOld.Correct
+namespace ConcurrentAddOrUpdate_UpdateReportsOld.Late
 {
     public sealed class Heads(Cache cache, Trace trace) : IDisposable
     {
@@ -304,7 +304,7 @@ namespace ConcurrentAddOrUpdate_UpdateReportsOld.Correct
             while (_heads.TryRemove(region, out var old))
                 trace.Report(old);
             var fresh = cache.Take();
-            if (!_heads.TryAdd(region, fresh))
+            if (!_heads.TryAdd(region, fresh)) // MT1006
                 trace.Report(fresh);
         }
 
@@ -328,7 +328,7 @@ namespace ConcurrentAddOrUpdate_UpdateDropsOld.Faulty
             while (_heads.TryRemove(region, out var old)) // MT1001
                 Console.WriteLine(old.Count);
             var fresh = cache.Take();
-            if (!_heads.TryAdd(region, fresh))
+            if (!_heads.TryAdd(region, fresh)) // MT1006
                 trace.Report(fresh);
         }
 
@@ -340,7 +340,7 @@ namespace ConcurrentAddOrUpdate_UpdateDropsOld.Faulty
     }
 }
 
-namespace Expire_ReportedAndRemoved.Correct
+namespace Expire_ReportedAndRemoved.Late
 {
     class Table(Cache cache, Trace trace) : IDisposable
     {
@@ -350,7 +350,7 @@ namespace Expire_ReportedAndRemoved.Correct
         public void Load(long at)
         {
             if (!_rows.ContainsKey(at))
-                _rows.Add(at, cache.Take());
+                _rows.Add(at, cache.Take()); // MT1006
         }
 
         public void Expire(long at)
@@ -379,7 +379,7 @@ namespace Expire_ReportedAndKept.Faulty
         public void Load(long at)
         {
             if (!_rows.ContainsKey(at))
-                _rows.Add(at, cache.Take());
+                _rows.Add(at, cache.Take()); // MT1006
         }
 
         public void Expire(long at)
@@ -396,7 +396,7 @@ namespace Expire_ReportedAndKept.Faulty
     }
 }
 
-namespace GetOrAdd_OtherWinnerSoOursIsReported.Correct
+namespace GetOrAdd_OtherWinnerSoOursIsReported.Late
 {
     sealed class TermIndex(Cache cache, Trace trace) : IDisposable
     {
@@ -406,7 +406,7 @@ namespace GetOrAdd_OtherWinnerSoOursIsReported.Correct
         public long HeadOf(long term)
         {
             var mine = cache.Take(term, term + 1);
-            var kept = heads.GetOrAdd(term, mine);
+            var kept = heads.GetOrAdd(term, mine); // MT1006
             if (!ReferenceEquals(kept, mine))
                 trace.Report(mine);
             return kept.FirstIndex;
@@ -442,7 +442,7 @@ namespace GetOrAdd_LoserForgotten.Faulty
     }
 }
 
-namespace Dictionary_StoredWhereTheKeyIsAbsent.Correct
+namespace Dictionary_StoredWhereTheKeyIsAbsent.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
@@ -452,7 +452,7 @@ namespace Dictionary_StoredWhereTheKeyIsAbsent.Correct
         public void Load(Cache cache, long index)
         {
             if (!_byIndex.ContainsKey(index))
-                _byIndex[index] = cache.Take();
+                _byIndex[index] = cache.Take(); // MT1006
         }
 
         public void Dispose()
@@ -470,7 +470,7 @@ namespace Dictionary_OverwrittenByKey.Faulty
         [OwnsMemory]
         private readonly Dictionary<long, Batch> _byIndex = new();
 
-        public void Load(Cache cache, long index) => _byIndex[index] = cache.Take(); // MT1001
+        public void Load(Cache cache, long index) => _byIndex[index] = cache.Take(); // MT1001, MT1006
 
         public void Dispose()
         {
@@ -525,7 +525,7 @@ namespace OwnedConcurrentTryAdd.Faulty
     }
 }
 
-namespace OwnedDictionaryTryAdd_LoserReported.Correct
+namespace OwnedDictionaryTryAdd_LoserReported.Late
 {
     public sealed class Pending(Trace trace) : IDisposable
     {
@@ -535,7 +535,7 @@ namespace OwnedDictionaryTryAdd_LoserReported.Correct
         public bool Begin(Cache cache, long region)
         {
             var batch = cache.Take();
-            if (_pending.TryAdd(region, batch))
+            if (_pending.TryAdd(region, batch)) // MT1006
                 return true;
             trace.Report(batch);
             return false;
@@ -633,7 +633,7 @@ namespace Sorted_FirstKeyEvicted.Faulty
     }
 }
 
-namespace SortedDictionary_OwnedByAnnotatedFlush.Correct
+namespace SortedDictionary_OwnedByAnnotatedFlush.Late
 {
     public sealed class Memtable(Cache cache) : IDisposable
     {
@@ -644,7 +644,7 @@ namespace SortedDictionary_OwnedByAnnotatedFlush.Correct
         {
             if (_runs.ContainsKey(from))
                 return;
-            _runs[from] = cache.Take(from, from + 100);
+            _runs[from] = cache.Take(from, from + 100); // MT1006
         }
 
         public void Dispose()
@@ -668,7 +668,7 @@ namespace SortedDictionary_DisposeReturnsEarly.Faulty
         {
             if (_runs.ContainsKey(from))
                 return;
-            _runs[from] = cache.Take(from, from + 100);
+            _runs[from] = cache.Take(from, from + 100); // MT1006
         }
 
         public void Dispose() // MT5001

@@ -1,11 +1,11 @@
-namespace ForEach_MethodGroupReportsInDispose.Correct
+namespace ForEach_MethodGroupReportsInDispose.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> _batches = new();
 
-        public void Load(Cache cache) => _batches.Add(cache.Take());
+        public void Load(Cache cache) => _batches.Add(cache.Take()); // MT1006
 
         public void Dispose() => _batches.ForEach(trace.Report);
     }
@@ -18,20 +18,20 @@ namespace ForEach_MethodGroupReportsOnePortionInDispose.Faulty
         [OwnsMemory]
         private readonly List<Batch> _batches = new();
 
-        public void Load(Cache cache) => _batches.Add(cache.Take());
+        public void Load(Cache cache) => _batches.Add(cache.Take()); // MT1006
 
         public void Dispose() => _batches.ForEach(trace.ReportNonDangling); // MT3004
     }
 }
 
-namespace Flush_ReportsAndClears.Correct
+namespace Flush_ReportsAndClears.Late
 {
     class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> batches = [];
 
-        public void Keep(Cache cache) => batches.Add(cache.Take());
+        public void Keep(Cache cache) => batches.Add(cache.Take()); // MT1006
 
         public void Flush()
         {
@@ -62,7 +62,7 @@ namespace Flush_ReportsWithoutClearing.Faulty
         [OwnsMemory]
         private readonly List<Batch> batches = [];
 
-        public void Keep(Cache cache) => batches.Add(cache.Take());
+        public void Keep(Cache cache) => batches.Add(cache.Take()); // MT1006
 
         public void Flush()
         {
@@ -84,14 +84,14 @@ namespace Flush_ReportsWithoutClearing.Faulty
     }
 }
 
-namespace List_SumOfAllAddedInDispose.Correct
+namespace List_SumOfAllAddedInDispose.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> _batches = [];
 
-        public void Load(Cache cache) => _batches.AddRange(cache.TakeMany());
+        public void Load(Cache cache) => _batches.AddRange(cache.TakeMany()); // MT1006
 
         public void Dispose() => trace.Add(_batches.Sum(batch => batch.TotalBytes)); // MT1009
     }
@@ -104,13 +104,13 @@ namespace List_SumOfDanglingAddedInDispose.Faulty
         [OwnsMemory]
         private readonly List<Batch> _batches = [];
 
-        public void Load(Cache cache) => _batches.AddRange(cache.TakeMany());
+        public void Load(Cache cache) => _batches.AddRange(cache.TakeMany()); // MT1006
 
         public void Dispose() => trace.Add(_batches.Sum(batch => batch.DanglingBytes)); // MT3004
     }
 }
 
-namespace ThrowIfDisposed_BeforeTake.Correct
+namespace ThrowIfDisposed_BeforeTake.Late
 {
     sealed class Tail(Cache cache, Trace trace) : IDisposable
     {
@@ -123,7 +123,7 @@ namespace ThrowIfDisposed_BeforeTake.Correct
         {
             ObjectDisposedException.ThrowIf(_disposed, this);
             var batch = cache.Take();
-            _kept.Add(batch);
+            _kept.Add(batch); // MT1006
         }
 
         public void Dispose()
@@ -164,14 +164,14 @@ namespace ThrowIfDisposed_AfterTake.Faulty
     }
 }
 
-namespace TruncateWhileLast.Correct
+namespace TruncateWhileLast.Late
 {
     class Log(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> _log = new();
 
-        public void Append(long i) => _log.Add(cache.Take(i, i + 1));
+        public void Append(long i) => _log.Add(cache.Take(i, i + 1)); // MT1006
 
         public void Truncate(int count)
         {
@@ -193,7 +193,7 @@ namespace TruncateWhileLastToOne.Faulty
         [OwnsMemory]
         private readonly List<Batch> _log = new();
 
-        public void Append(long i) => _log.Add(cache.Take(i, i + 1));
+        public void Append(long i) => _log.Add(cache.Take(i, i + 1)); // MT1006
 
         public void Truncate(int count)
         {
@@ -208,14 +208,14 @@ namespace TruncateWhileLastToOne.Faulty
     }
 }
 
-namespace List_ElementReportedThenRemoved.Correct
+namespace List_ElementReportedThenRemoved.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> _batches = new();
 
-        public void Load(Cache cache) => _batches.Add(cache.Take());
+        public void Load(Cache cache) => _batches.Add(cache.Take()); // MT1006
 
         public void DropFirst()
         {
@@ -238,7 +238,7 @@ namespace List_ElementRemovedUnreported.Faulty
         [OwnsMemory]
         private readonly List<Batch> _batches = new();
 
-        public void Load(Cache cache) => _batches.Add(cache.Take());
+        public void Load(Cache cache) => _batches.Add(cache.Take()); // MT1006
 
         public void DropFirst() => _batches.RemoveAt(0); // MT1001
 
@@ -250,7 +250,7 @@ namespace List_ElementRemovedUnreported.Faulty
     }
 }
 
-namespace LinkedListLru_TailReported.Correct
+namespace LinkedListLru_TailReported.Late
 {
     public sealed class Lru(Cache cache, Trace trace) : IDisposable
     {
@@ -259,7 +259,7 @@ namespace LinkedListLru_TailReported.Correct
 
         public void Touch(long index)
         {
-            _order.AddFirst(cache.Take(index, index + 1));
+            _order.AddFirst(cache.Take(index, index + 1)); // MT1006
             if (_order.Count <= 32)
                 return;
             trace.Report(_order.Last!.Value);
@@ -283,7 +283,7 @@ namespace LinkedListLru_TailDropped.Faulty
 
         public void Touch(long index)
         {
-            _order.AddFirst(cache.Take(index, index + 1));
+            _order.AddFirst(cache.Take(index, index + 1)); // MT1006
             if (_order.Count <= 32)
                 return;
             _order.RemoveLast(); // MT1001
@@ -297,7 +297,7 @@ namespace LinkedListLru_TailDropped.Faulty
     }
 }
 
-namespace FlushThreshold.Correct
+namespace FlushThreshold.Late
 {
     class Store(Cache cache, Trace trace) : IDisposable
     {
@@ -306,7 +306,7 @@ namespace FlushThreshold.Correct
 
         public void Add()
         {
-            _pending.Add(cache.Take());
+            _pending.Add(cache.Take()); // MT1006
             if (_pending.Count >= 32)
                 Flush();
         }
@@ -334,7 +334,7 @@ namespace FlushThresholdDisposeFullOnly.Faulty
 
         public void Add()
         {
-            _pending.Add(cache.Take());
+            _pending.Add(cache.Take()); // MT1006
             if (_pending.Count >= 32)
                 Flush();
         }
@@ -353,12 +353,12 @@ namespace FlushThresholdDisposeFullOnly.Faulty
     }
 }
 
-namespace ImmutableListOwned_RemoveReports.Correct
+namespace ImmutableListOwned_RemoveReports.Late
 {
     public sealed class Versioned(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        private System.Collections.Immutable.ImmutableList<Batch> _versions = System
+        private System.Collections.Immutable.ImmutableList<Batch> _versions = System // MT1006
             .Collections
             .Immutable
             .ImmutableList<Batch>
@@ -387,7 +387,7 @@ namespace ImmutableListOwned_RemoveForgets.Faulty
     public sealed class Versioned(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        private System.Collections.Immutable.ImmutableList<Batch> _versions = System
+        private System.Collections.Immutable.ImmutableList<Batch> _versions = System // MT1006
             .Collections
             .Immutable
             .ImmutableList<Batch>
@@ -410,14 +410,14 @@ namespace ImmutableListOwned_RemoveForgets.Faulty
     }
 }
 
-namespace Bulk_ReportedAsNumber.Correct
+namespace Bulk_ReportedAsNumber.Late
 {
     sealed class Tail(Trace trace) : IDisposable
     {
         [OwnsMemory]
         readonly List<Batch> _l = new();
 
-        public void Add(Cache cache) => _l.Add(cache.Take());
+        public void Add(Cache cache) => _l.Add(cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -436,7 +436,7 @@ namespace Bulk_ReportedAsCount.Faulty
         [OwnsMemory]
         readonly List<Batch> _l = new();
 
-        public void Add(Cache cache) => _l.Add(cache.Take());
+        public void Add(Cache cache) => _l.Add(cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -448,12 +448,12 @@ namespace Bulk_ReportedAsCount.Faulty
     }
 }
 
-namespace ClearThenAssignsList.Correct
+namespace ClearThenAssignsList.Late
 {
     class Menu(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
-        List<Batch> _items = new();
+        List<Batch> _items = new(); // MT1006
 
         public void Clear()
         {
@@ -495,7 +495,7 @@ namespace ClearAfterAssignsList.Faulty
     }
 }
 
-namespace MoveBetweenOwnedLists.Correct
+namespace MoveBetweenOwnedLists.Late
 {
     class Stage(Cache cache, Trace trace) : IDisposable
     {
@@ -503,7 +503,7 @@ namespace MoveBetweenOwnedLists.Correct
         private readonly List<Batch> _incoming = new(),
             _ready = new();
 
-        public void Add() => _incoming.Add(cache.Take());
+        public void Add() => _incoming.Add(cache.Take()); // MT1006
 
         public void Promote()
         {
@@ -527,7 +527,7 @@ namespace MoveBetweenOwnedListsKeeps.Faulty
         private readonly List<Batch> _incoming = new(),
             _ready = new();
 
-        public void Add() => _incoming.Add(cache.Take());
+        public void Add() => _incoming.Add(cache.Take()); // MT1006
 
         public void Promote()
         {
@@ -542,7 +542,7 @@ namespace MoveBetweenOwnedListsKeeps.Faulty
     }
 }
 
-namespace PendingListSwappedUnderLock.Correct
+namespace PendingListSwappedUnderLock.Late
 {
     class GroupCommit(Trace trace) : IDisposable
     {
@@ -554,7 +554,7 @@ namespace PendingListSwappedUnderLock.Correct
         public void Add([OwnsMemory] Batch batch)
         {
             lock (_gate)
-                _pending.Add(batch);
+                _pending.Add(batch); // MT1006
         }
 
         public int Commit(Stream log)
@@ -598,7 +598,7 @@ namespace PendingListSwappedUnderLock.Faulty
         public void Add([OwnsMemory] Batch batch)
         {
             lock (_gate)
-                _pending.Add(batch);
+                _pending.Add(batch); // MT1006
         }
 
         public int Commit(Stream log)
@@ -632,14 +632,14 @@ namespace PendingListSwappedUnderLock.Faulty
     }
 }
 
-namespace ReadyQueue_ResetDrains.Correct
+namespace ReadyQueue_ResetDrains.Late
 {
     public sealed class ReadyQueue(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly List<Batch> _ready = new();
 
-        public void Push([OwnsMemory] Batch batch) => _ready.Add(batch);
+        public void Push([OwnsMemory] Batch batch) => _ready.Add(batch); // MT1006
 
         public void TermChanged(long term)
         {
@@ -665,7 +665,7 @@ namespace ReadyQueue_ResetClearsUnreported.Faulty
         [OwnsMemory]
         private readonly List<Batch> _ready = new();
 
-        public void Push([OwnsMemory] Batch batch) => _ready.Add(batch);
+        public void Push([OwnsMemory] Batch batch) => _ready.Add(batch); // MT1006
 
         public void TermChanged(long term)
         {
@@ -684,14 +684,14 @@ namespace ReadyQueue_ResetClearsUnreported.Faulty
     }
 }
 
-namespace Merge_MovesFromOther.Correct
+namespace Merge_MovesFromOther.Late
 {
     class Bag(Trace trace) : IDisposable
     {
         [OwnsMemory]
         readonly List<Batch> _items = new();
 
-        public void Add([OwnsMemory] Batch b) => _items.Add(b);
+        public void Add([OwnsMemory] Batch b) => _items.Add(b); // MT1006
 
         public void MoveTo(Bag other)
         {
@@ -715,7 +715,7 @@ namespace Merge_CopiesToOther.Faulty
         [OwnsMemory]
         readonly List<Batch> _items = new();
 
-        public void Add([OwnsMemory] Batch b) => _items.Add(b);
+        public void Add([OwnsMemory] Batch b) => _items.Add(b); // MT1006
 
         public void MoveTo(Bag other)
         {

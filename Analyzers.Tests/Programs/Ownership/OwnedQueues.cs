@@ -1,11 +1,11 @@
-namespace Queue_DrainedInDispose.Correct
+namespace Queue_DrainedInDispose.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly Queue<Batch> _queue = new();
 
-        public void Load(Cache cache) => _queue.Enqueue(cache.Take());
+        public void Load(Cache cache) => _queue.Enqueue(cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -28,11 +28,11 @@ namespace Queue_OneDequeuedInDispose.Faulty
                 trace.Report(batch);
         }
 
-        public void Load(Cache cache) => _queue.Enqueue(cache.Take());
+        public void Load(Cache cache) => _queue.Enqueue(cache.Take()); // MT1006
     }
 }
 
-namespace Channel_TryWriteRefusedAndReported.Correct
+namespace Channel_TryWriteRefusedAndReported.Late
 {
     sealed class Pending(Trace trace) : IDisposable
     {
@@ -42,7 +42,7 @@ namespace Channel_TryWriteRefusedAndReported.Correct
         public void Load(Cache cache)
         {
             var batch = cache.Take();
-            if (!_channel.Writer.TryWrite(batch))
+            if (!_channel.Writer.TryWrite(batch)) // MT1006
                 trace.Report(batch);
         }
 
@@ -75,14 +75,14 @@ namespace Channel_TryWriteIgnored.Faulty
     }
 }
 
-namespace Dequeue_Reported.Correct
+namespace Dequeue_Reported.Late
 {
     class Pending(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly Queue<Batch> batches = new();
 
-        public void Keep(Cache cache) => batches.Enqueue(cache.Take());
+        public void Keep(Cache cache) => batches.Enqueue(cache.Take()); // MT1006
 
         public void Next()
         {
@@ -109,7 +109,7 @@ namespace Dequeue_Dropped.Faulty
         [OwnsMemory]
         private readonly Queue<Batch> batches = new();
 
-        public void Keep(Cache cache) => batches.Enqueue(cache.Take());
+        public void Keep(Cache cache) => batches.Enqueue(cache.Take()); // MT1006
 
         public void Next()
         {
@@ -173,14 +173,14 @@ namespace OwnedQueueOfLeasesTrimmed.Faulty
     }
 }
 
-namespace PopTop_Reported.Correct
+namespace PopTop_Reported.Late
 {
     sealed class Undo(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly Stack<Batch> _undo = new();
 
-        public void Do() => _undo.Push(cache.Take());
+        public void Do() => _undo.Push(cache.Take()); // MT1006
 
         public long Back()
         {
@@ -204,7 +204,7 @@ namespace PeekTop_NotPopped.Faulty
         [OwnsMemory]
         private readonly Stack<Batch> _undo = new();
 
-        public void Do() => _undo.Push(cache.Take());
+        public void Do() => _undo.Push(cache.Take()); // MT1006
 
         public long Back()
         {
@@ -269,7 +269,7 @@ namespace Window_ForgetsWhatFallsOut.Faulty
     }
 }
 
-namespace TrimToZeroFromDispose.Correct
+namespace TrimToZeroFromDispose.Late
 {
     class History(Cache cache, Trace trace) : IDisposable
     {
@@ -278,7 +278,7 @@ namespace TrimToZeroFromDispose.Correct
 
         public void Add(int keep)
         {
-            _q.Enqueue(cache.Take());
+            _q.Enqueue(cache.Take()); // MT1006
             TrimTo(keep);
         }
 
@@ -301,7 +301,7 @@ namespace TrimToOneFromDispose.Faulty
 
         public void Add(int keep)
         {
-            _q.Enqueue(cache.Take());
+            _q.Enqueue(cache.Take()); // MT1006
             TrimTo(keep);
         }
 
@@ -315,7 +315,7 @@ namespace TrimToOneFromDispose.Faulty
     }
 }
 
-namespace ChannelWriterRefuses.Correct
+namespace ChannelWriterRefuses.Late
 {
     class Broker
     {
@@ -325,7 +325,7 @@ namespace ChannelWriterRefuses.Correct
         public bool Offer(Cache cache, Trace trace)
         {
             var batch = cache.Take();
-            if (_queue.Writer.TryWrite(batch))
+            if (_queue.Writer.TryWrite(batch)) // MT1006
                 return true;
             trace.Report(batch);
             return false;
@@ -366,14 +366,14 @@ namespace ChannelWriterRefuses.Faulty
     }
 }
 
-namespace QueueOfTuples_TimedOutReported.Correct
+namespace QueueOfTuples_TimedOutReported.Late
 {
     public sealed class Delayed(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly Queue<(DateTime Due, Batch Batch)> _queue = new();
 
-        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take()));
+        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take())); // MT1006
 
         public void Tick(DateTime now)
         {
@@ -399,7 +399,7 @@ namespace QueueOfTuples_TimedOutDropped.Faulty
         [OwnsMemory]
         private readonly Queue<(DateTime Due, Batch Batch)> _queue = new();
 
-        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take()));
+        public void Delay(TimeSpan by) => _queue.Enqueue((DateTime.UtcNow + by, cache.Take())); // MT1006
 
         public void Tick(DateTime now)
         {
@@ -462,7 +462,7 @@ namespace Outbox_TryWriteRefusedDropped.Faulty
     }
 }
 
-namespace MovedBetweenOwned_DequeuedOnce.Correct
+namespace MovedBetweenOwned_DequeuedOnce.Late
 {
     public sealed class TwoStage(Cache cache, Trace trace) : IDisposable
     {
@@ -472,7 +472,7 @@ namespace MovedBetweenOwned_DequeuedOnce.Correct
         [OwnsMemory]
         private readonly List<Batch> _done = new();
 
-        public void Load() => _ready.Enqueue(cache.Take());
+        public void Load() => _ready.Enqueue(cache.Take()); // MT1006
 
         public void Step()
         {
@@ -502,7 +502,7 @@ namespace MovedBetweenOwned_DequeuedTwice.Faulty
         [OwnsMemory]
         private readonly List<Batch> _done = new();
 
-        public void Load() => _ready.Enqueue(cache.Take());
+        public void Load() => _ready.Enqueue(cache.Take()); // MT1006
 
         public void Step()
         {
@@ -580,14 +580,14 @@ namespace StackOfOwnedLeases_PoppedNotDisposed.Faulty
     }
 }
 
-namespace Drain_SkipsEmptyOnes.Correct
+namespace Drain_SkipsEmptyOnes.Late
 {
     class Mailbox(Cache cache, Trace trace) : IDisposable
     {
         [OwnsMemory]
         readonly ConcurrentQueue<Batch> _mail = new();
 
-        public void Put() => _mail.Enqueue(cache.Take());
+        public void Put() => _mail.Enqueue(cache.Take()); // MT1006
 
         public void Dispose()
         {
@@ -608,7 +608,7 @@ namespace Drain_StopsAtEmptyOne.Faulty
         [OwnsMemory]
         readonly ConcurrentQueue<Batch> _mail = new();
 
-        public void Put() => _mail.Enqueue(cache.Take());
+        public void Put() => _mail.Enqueue(cache.Take()); // MT1006
 
         public void Dispose() // MT3004
         {
@@ -622,14 +622,14 @@ namespace Drain_StopsAtEmptyOne.Faulty
     }
 }
 
-namespace Priority_PeekedOnly.Correct
+namespace Priority_PeekedOnly.Late
 {
     public sealed class Priorities(Trace trace) : IDisposable
     {
         [OwnsMemory]
         private readonly PriorityQueue<Batch, long> _queue = new();
 
-        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term);
+        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term); // MT1006
 
         public long Next() => _queue.Count == 0 ? -1 : _queue.Peek().FirstIndex;
 
@@ -648,7 +648,7 @@ namespace Priority_DequeuedAndForgotten.Faulty
         [OwnsMemory]
         private readonly PriorityQueue<Batch, long> _queue = new();
 
-        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term);
+        public void Add([OwnsMemory] Batch batch, long term) => _queue.Enqueue(batch, term); // MT1006
 
         public long Next() => _queue.Count == 0 ? -1 : _queue.Dequeue().FirstIndex; // MT1001
 
@@ -660,7 +660,7 @@ namespace Priority_DequeuedAndForgotten.Faulty
     }
 }
 
-namespace TryWrite_FullChannelReports.Correct
+namespace TryWrite_FullChannelReports.Late
 {
     sealed class Outbox(Cache cache, Trace trace) : IDisposable
     {
@@ -670,7 +670,7 @@ namespace TryWrite_FullChannelReports.Correct
         public bool Send(long first, long end)
         {
             var batch = cache.Take(first, end);
-            bool queued = outbox.Writer.TryWrite(batch);
+            bool queued = outbox.Writer.TryWrite(batch); // MT1006
             if (!queued)
                 trace.Report(batch);
             return queued;

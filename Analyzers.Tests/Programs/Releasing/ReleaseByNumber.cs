@@ -158,12 +158,18 @@ namespace BackgroundFlusher.Correct
             using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
             while (await timer.WaitForNextTickAsync(stopping))
             {
-                var dirty = list.Collect(); // MT2002
+                var dirty = list.Collect();
                 if (dirty.Bytes == 0)
                     continue;
                 trace.Add(dirty.Bytes);
-                await WriteAsync(dirty, stopping);
-                trace.Subtract(dirty.Bytes);
+                try
+                {
+                    await WriteAsync(dirty, stopping);
+                }
+                finally
+                {
+                    trace.Subtract(dirty.Bytes);
+                }
             }
         }
 
@@ -208,8 +214,14 @@ namespace BackgroundFlusher.Faulty
                 if (dirty.Pages < 16)
                     continue;
                 trace.Add(dirty.Bytes);
-                await WriteAsync(dirty, stopping);
-                trace.Subtract(dirty.Bytes);
+                try
+                {
+                    await WriteAsync(dirty, stopping);
+                }
+                finally
+                {
+                    trace.Subtract(dirty.Bytes);
+                }
             }
         }
 

@@ -1,6 +1,5 @@
 namespace ConsumerReportsTheQueuedCopy.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Applier(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory]
@@ -24,7 +23,6 @@ namespace ConsumerReportsTheQueuedCopy.Faulty
 
 namespace ConsumerReportsTheQueuedCopy_WithoutAnAttribute.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Applier(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         private readonly Queue<CachedEntries> _pending = new();
@@ -47,7 +45,6 @@ namespace ConsumerReportsTheQueuedCopy_WithoutAnAttribute.Faulty
 
 namespace ConsumerReportsTheCopyInAChannel.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Applier(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory]
@@ -75,7 +72,6 @@ namespace ConsumerReportsTheCopyInAChannel.Faulty
 
 namespace ProducerReportsTheQueuedCopy.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     sealed class Applier(EntryCache cache, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -98,7 +94,6 @@ namespace ProducerReportsTheQueuedCopy.Correct
 
 namespace CountBeginsAfterAWait.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IScans
     {
         [LendsMemory(GrowingOnly = true)]
@@ -127,7 +122,6 @@ namespace CountBeginsAfterAWait.Faulty
 
 namespace WaitForTheOwnReservation.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IScans
     {
         [LendsMemory(GrowingOnly = true)]
@@ -147,7 +141,6 @@ namespace WaitForTheOwnReservation.Correct
 
 namespace OtherWaitBeforeTheReservation.Faulty
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     interface IScans
     {
         [LendsMemory(GrowingOnly = true)]

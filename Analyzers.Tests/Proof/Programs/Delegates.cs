@@ -1,7 +1,6 @@
 // The event gets two read-only views, so it cannot copy the block into the kept key.
 namespace CallbackGetsReadOnlyViews.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();
@@ -33,7 +32,6 @@ namespace CallbackGetsReadOnlyViews.Correct
 // The comparer only reads both buffers, and the list keeps the caller's bytes.
 namespace ComparerOnlyReads.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();
@@ -67,7 +65,6 @@ namespace ComparerOnlyReads.Correct
 // The delegate reads only the cached block's length, and fills the buffer with random bytes.
 namespace FillsFromElsewhere.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();
@@ -99,7 +96,6 @@ namespace FillsFromElsewhere.Correct
 // The delegate writes a digest of 32 bytes, whose size does not depend on the payload.
 namespace HasherFillsDigest.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();
@@ -131,7 +127,6 @@ namespace HasherFillsDigest.Correct
 // A Comparison only orders two buffers, and the kept bounds come from the caller.
 namespace InjectedComparison.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();
@@ -162,7 +157,6 @@ namespace InjectedComparison.Correct
 // The buffer that the delegate fills is counted for as long as it is queued.
 namespace TransformIsCounted.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class BlockCache
     {
         private readonly Dictionary<int, byte[]> _blocks = new();

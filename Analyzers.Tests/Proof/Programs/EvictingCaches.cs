@@ -1,7 +1,6 @@
 // ARC: a hit moves a page to the frequent list, and an eviction keeps only its number. Both lists are limited together.
 namespace ArcWithGhostKeys.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; ArcWithGhostKeys.Correct.AdaptiveCache.TryGet ; #page
     public sealed class AdaptiveCache(int capacity)
     {
@@ -67,7 +66,6 @@ namespace ArcWithGhostKeys.Correct
 // The hand picks a frame, and the next page overwrites it. The frame goes back into the table that it left.
 namespace ClockReusesItsFrames.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; ClockReusesItsFrames.Correct.ClockCache.Read
     public sealed class Frame
     {
@@ -114,7 +112,6 @@ namespace ClockReusesItsFrames.Correct
 // An overwritten line goes to a victim buffer, whose entries are limited in a helper. The cache counts no bytes.
 namespace DirectMappedWithVictimBuffer.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; DirectMappedWithVictimBuffer.Correct.LineCache.Lookup
     public sealed record Line(long Address, byte[] Bytes);
 
@@ -152,7 +149,6 @@ namespace DirectMappedWithVictimBuffer.Correct
 // An evicted sector leaves the counter, and waits only to be overwritten.
 namespace FreeListBesideAByteCounter.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; FreeListBesideAByteCounter.Correct.SectorCache.Read
     // annotation: CountsMemory ; FreeListBesideAByteCounter.Correct.SectorCache._bytes
     public sealed class SectorCache(Stream disk, long budget)
@@ -189,7 +185,6 @@ namespace FreeListBesideAByteCounter.Correct
 // A recycled page is loaded again before it is read. Only the length of its buffer is read while it is free.
 namespace FreeListOfPageObjects.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; FreeListOfPageObjects.Correct.Pager.GetAsync
     public sealed class Page(int size)
     {
@@ -246,7 +241,6 @@ namespace FreeListOfPageObjects.Correct
 // LFU: a hit moves an entry to the next bucket of the same table, and an eviction takes it out of both collections.
 namespace FrequencyBuckets.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; FrequencyBuckets.Correct.LfuCache.Get
     // annotation: CountsMemory ; FrequencyBuckets.Correct.LfuCache._bytes
     public sealed class Blob(Guid id, byte[] content)
@@ -308,7 +302,6 @@ namespace FrequencyBuckets.Correct
 // The old generation is replaced when the new one has enough entries. The cache counts no bytes.
 namespace GenerationsAreReplaced.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; GenerationsAreReplaced.Correct.GenerationCache.TryGet ; #value
     public sealed class GenerationCache(int generationSize)
     {
@@ -339,7 +332,6 @@ namespace GenerationsAreReplaced.Correct
 // Two dictionaries change places under a test of a counter of entries, and the older one is emptied.
 namespace GenerationsAreSwapped.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; GenerationsAreSwapped.Correct.GlyphCache.Get
     public sealed class GlyphCache(Func<int, byte[]> render)
     {
@@ -369,7 +361,6 @@ namespace GenerationsAreSwapped.Correct
 // The history has the key and the length of an evicted entry, and none of its bytes.
 namespace GhostsKeepKeyAndSize.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; GhostsKeepKeyAndSize.Correct.ObjectCache.Find
     // annotation: CountsMemory ; GhostsKeepKeyAndSize.Correct.ObjectCache._bytes
     public sealed record CachedObject(string Key, byte[] Body);
@@ -404,7 +395,6 @@ namespace GhostsKeepKeyAndSize.Correct
 // A hit takes the entry out of the list through a helper, and another helper puts it back.
 namespace HitRemovesAndAddsAgain.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; HitRemovesAndAddsAgain.Correct.ThumbnailCache.Get
     // annotation: CountsMemory ; HitRemovesAndAddsAgain.Correct.ThumbnailCache._bytes
     public sealed record Thumbnail(string Path, byte[] Pixels);
@@ -450,7 +440,6 @@ namespace HitRemovesAndAddsAgain.Correct
 // The eviction spares each page that the set of pinned pages has.
 namespace PinnedPagesAreSpared.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; PinnedPagesAreSpared.Correct.BufferPool.Pin
     // annotation: CountsMemory ; PinnedPagesAreSpared.Correct.BufferPool._bytes
     public sealed class Page(int id, byte[] data)
@@ -498,7 +487,6 @@ namespace PinnedPagesAreSpared.Correct
 // The pool is a class of its own. It clears a page before anybody gets it again.
 namespace PoolClassClearsItsPages.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; PoolClassClearsItsPages.Correct.PageTable.TryGet ; #page
     public sealed class PagePool
     {
@@ -539,7 +527,6 @@ namespace PoolClassClearsItsPages.Correct
 // An entry that was used goes back to the end of the queue that it left. Any other leaves both collections.
 namespace SecondChanceQueue.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; SecondChanceQueue.Correct.SecondChanceCache.TryGet ; #data
     // annotation: CountsMemory ; SecondChanceQueue.Correct.SecondChanceCache._bytes
     public sealed class Slot(int key, byte[] data)
@@ -589,7 +576,6 @@ namespace SecondChanceQueue.Correct
 // Nodes move between two lists, and the class limits the entries of both. It counts no bytes.
 namespace SegmentedLruOfNodes.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; SegmentedLruOfNodes.Correct.SegmentedLru.Find
     public sealed class Item(string key, byte[] value)
     {
@@ -644,7 +630,6 @@ namespace SegmentedLruOfNodes.Correct
 // A demoted block stays in the counter until it leaves the cold segment.
 namespace SegmentsUnderOneCounter.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; SegmentsUnderOneCounter.Correct.BlockCache.TryGet ; #block
     // annotation: CountsMemory ; SegmentsUnderOneCounter.Correct.BlockCache._bytes
     public sealed class BlockCache(int hotEntries, long budget)
@@ -680,7 +665,6 @@ namespace SegmentsUnderOneCounter.Correct
 // An entry that leaves the young segment moves to the counter of the old one.
 namespace SegmentsWithACounterEach.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; SegmentsWithACounterEach.Correct.TieredCache.Get
     // annotation: CountsMemory ; SegmentsWithACounterEach.Correct.TieredCache._youngBytes
     // annotation: CountsMemory ; SegmentsWithACounterEach.Correct.TieredCache._oldBytes
@@ -722,7 +706,6 @@ namespace ThreeConcurrentQueues.Correct
 {
     using System.Collections.Concurrent;
 
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; ThreeConcurrentQueues.Correct.PseudoLru.TryGet ; #value
     public sealed class Entry(string key, byte[] value)
     {
@@ -767,7 +750,6 @@ namespace ThreeConcurrentQueues.Correct
 // 2Q: a block that leaves the probation queue is dropped, and only its key is remembered. Every part is limited.
 namespace TwoQueues.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; TwoQueues.Correct.TwoQueueCache.TryGet ; #block
     public sealed class TwoQueueCache(int capacity)
     {
@@ -820,7 +802,6 @@ namespace TwoQueues.Correct
 // The replacer has only present pages: a pin takes a page out of it, and so does its eviction.
 namespace UnpinnedPagesWaitInAList.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; UnpinnedPagesWaitInAList.Correct.FramePool.Fetch
     public sealed class Frame(int id, byte[] data)
     {
@@ -862,7 +843,6 @@ namespace UnpinnedPagesWaitInAList.Correct
 // An evicted page stays in the counter until the checkpoint has written it.
 namespace WriteBackStaysCounted.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 1.0
     // annotation: LendsMemory(GrowingOnly = true) ; WriteBackStaysCounted.Correct.WriteBackCache.TryGet ; #page
     // annotation: CountsMemory ; WriteBackStaysCounted.Correct.WriteBackCache._bytes
     public sealed class WriteBackCache(int capacity)

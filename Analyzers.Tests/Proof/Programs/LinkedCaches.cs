@@ -1,7 +1,6 @@
 // The ring and its hand only link the cache's own frames.
 namespace ClockRing.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class ClockCache(int capacity)
     {
         private sealed class Frame
@@ -64,7 +63,6 @@ namespace ClockRing.Correct
 // The list and the nodes are the cache's storage, and the consumer counts what it sends.
 namespace GenericLruWithNodes.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class Lru<TKey, TValue>(int capacity)
         where TKey : notnull
     {
@@ -133,7 +131,6 @@ namespace GenericLruWithNodes.Correct
 // Buckets and entries only link the cache's own entries, and the consumer keeps nothing.
 namespace LfuWithBuckets.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class Lfu<TKey, TValue>(int capacity)
         where TKey : notnull
     {
@@ -213,7 +210,6 @@ namespace LfuWithBuckets.Correct
 // Both queues are storage of the shard, each eviction leaves both, and the consumer reserves what it sends.
 namespace ShardedTwoQueue.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class TwoQueue<TKey, TValue>(int shardCapacity)
         where TKey : notnull
     {
@@ -283,7 +279,6 @@ namespace ShardedTwoQueue.Correct
 // The towers are the cache's storage, and the consumer's queue is counted.
 namespace SkipListMemtable.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class SkipList<TValue>
     {
         private const int Levels = 12;
@@ -363,7 +358,6 @@ namespace SkipListMemtable.Correct
 // All fields are links between the cache's own nodes, and the consumer keeps nothing.
 namespace SplayTreeWithParents.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class SplayCache<TKey, TValue>
         where TKey : IComparable<TKey>
     {
@@ -467,5 +461,448 @@ namespace SplayTreeWithParents.Correct
     public sealed class Dump(SplayCache<long, byte[]> cache)
     {
         public void Write(long key, Stream output) => output.Write(cache.Get(key));
+    }
+}
+
+// An evicted node leaves its chain and loses its bytes before it joins the free nodes, which are overwritten on reuse.
+namespace HashChainsRecycleEmptiedNodes.Correct
+{
+    public sealed class ChainedCache(int capacity)
+    {
+        private sealed class Cell
+        {
+            public ulong Hash;
+            public byte[]? Bytes;
+            public Cell? Chain;
+        }
+
+        private readonly Cell?[] _buckets = new Cell?[256];
+        private Cell? _free;
+        private int _count,
+            _sweep;
+
+        [LendsMemory]
+        public byte[]? Lookup(ulong hash)
+        {
+            for (Cell? cell = _buckets[hash % 256]; cell is not null; cell = cell.Chain)
+            {
+                if (cell.Hash == hash)
+                    return cell.Bytes;
+            }
+            return null;
+        }
+
+        public void Insert(ulong hash, byte[] bytes)
+        {
+            Erase(hash);
+            if (_count == capacity)
+            {
+                while (_buckets[_sweep] is null)
+                    _sweep = (_sweep + 1) % _buckets.Length;
+                Erase(_buckets[_sweep]!.Hash);
+            }
+            Cell cell = _free ?? new Cell();
+            _free = cell.Chain;
+            cell.Hash = hash;
+            cell.Bytes = bytes;
+            cell.Chain = _buckets[hash % 256];
+            _buckets[hash % 256] = cell;
+            _count++;
+        }
+
+        public bool Erase(ulong hash)
+        {
+            ref Cell? slot = ref _buckets[hash % 256];
+            while (slot is not null && slot.Hash != hash)
+                slot = ref slot.Chain;
+            if (slot is not { } gone)
+                return false;
+            slot = gone.Chain;
+            gone.Bytes = null;
+            gone.Chain = _free;
+            _free = gone;
+            _count--;
+            return true;
+        }
+    }
+}
+
+// A node is in one linked queue while it is in the index, and the ghost queue gets only the key of an evicted one.
+namespace S3FifoGhostsKeepOnlyKeys.Correct
+{
+    public sealed class S3Fifo(int capacity)
+    {
+        private sealed class Item
+        {
+            public required long Key;
+            public required byte[] Block;
+            public int Hits;
+            public Item? Next;
+        }
+
+        private sealed class Fifo
+        {
+            private Item? _first,
+                _last;
+
+            public int Count { get; private set; }
+
+            public void Push(Item item)
+            {
+                if (_last is null)
+                    _first = item;
+                else
+                    _last.Next = item;
+                _last = item;
+                Count++;
+            }
+
+            public Item Pop()
+            {
+                Item item = _first!;
+                _first = item.Next;
+                if (_first is null)
+                    _last = null;
+                item.Next = null;
+                Count--;
+                return item;
+            }
+        }
+
+        private readonly Dictionary<long, Item> _items = [];
+        private readonly Fifo _small = new(),
+            _main = new();
+        private readonly Queue<long> _ghosts = new();
+
+        [LendsMemory]
+        public ReadOnlyMemory<byte> Get(long key)
+        {
+            Item item = _items[key];
+            item.Hits = Math.Min(3, item.Hits + 1);
+            return item.Block;
+        }
+
+        public void Add(long key, byte[] block)
+        {
+            if (_items.ContainsKey(key))
+                return;
+            while (_items.Count >= capacity)
+                Step();
+            var item = new Item { Key = key, Block = block };
+            _items[key] = item;
+            (_ghosts.Contains(key) ? _main : _small).Push(item);
+        }
+
+        private void Step()
+        {
+            Item item = (_small.Count > capacity / 10 || _main.Count == 0 ? _small : _main).Pop();
+            if (item.Hits-- > 0)
+            {
+                _main.Push(item);
+                return;
+            }
+            _items.Remove(item.Key);
+            _ghosts.Enqueue(item.Key);
+            if (_ghosts.Count > capacity)
+                _ghosts.Dequeue();
+        }
+    }
+}
+
+// Promotion and demotion only move a present entry between two rings, and an eviction leaves both ring and index.
+namespace SegmentedLruDemotesBetweenSentinels.Correct
+{
+    public sealed class SegmentedLru<TKey>(int capacity)
+        where TKey : notnull
+    {
+        private sealed class Link
+        {
+            public Link() => Before = After = this;
+
+            public TKey Key = default!;
+            public ReadOnlyMemory<byte> Value;
+            public bool IsProtected;
+            public Link Before,
+                After;
+
+            public void Detach()
+            {
+                Before.After = After;
+                After.Before = Before;
+                Before = After = this;
+            }
+
+            public void AttachAfter(Link sentinel)
+            {
+                Before = sentinel;
+                After = sentinel.After;
+                After.Before = this;
+                sentinel.After = this;
+            }
+        }
+
+        private readonly Dictionary<TKey, Link> _links = [];
+        private readonly Link _probation = new(),
+            _protected = new();
+        private int _protectedCount;
+
+        [LendsMemory]
+        public ReadOnlyMemory<byte> Get(TKey key)
+        {
+            Link hit = _links[key];
+            hit.Detach();
+            hit.AttachAfter(_protected);
+            if (!hit.IsProtected)
+                _protectedCount++;
+            hit.IsProtected = true;
+            if (_protectedCount > capacity * 4 / 5)
+            {
+                Link demoted = _protected.Before;
+                demoted.Detach();
+                demoted.IsProtected = false;
+                demoted.AttachAfter(_probation);
+                _protectedCount--;
+            }
+            return hit.Value;
+        }
+
+        public void Set(TKey key, ReadOnlyMemory<byte> value)
+        {
+            if (_links.TryGetValue(key, out var known))
+            {
+                known.Value = value;
+                return;
+            }
+            var link = new Link { Key = key, Value = value };
+            link.AttachAfter(_probation);
+            _links.Add(key, link);
+            if (_links.Count <= capacity)
+                return;
+            Link coldest = _probation.Before;
+            _links.Remove(coldest.Key);
+            coldest.Detach();
+        }
+    }
+}
+
+// An eviction unlinks its node and moves the hand, the head and the tail off it, so only present entries are linked.
+namespace SieveMovesItsHandOffTheVictim.Correct
+{
+    public sealed class SieveCache(long limit)
+    {
+        private sealed class Node(string key, byte[] value)
+        {
+            public readonly string Key = key;
+            public readonly byte[] Value = value;
+            public bool Visited;
+            public Node? Newer,
+                Older;
+        }
+
+        private readonly Dictionary<string, Node> _index = [];
+        private Node? _newest,
+            _oldest,
+            _hand;
+
+        [CountsMemory]
+        private long _bytes;
+
+        [LendsMemory]
+        public byte[]? Get(string key)
+        {
+            if (!_index.TryGetValue(key, out var node))
+                return null;
+            node.Visited = true;
+            return node.Value;
+        }
+
+        public void Put(string key, byte[] value)
+        {
+            if (_index.TryGetValue(key, out var old))
+                Drop(old);
+            while (_oldest is not null && _bytes + value.Length > limit)
+                Drop(Victim());
+            var node = new Node(key, value) { Older = _newest };
+            if (_newest is not null)
+                _newest.Newer = node;
+            _newest = node;
+            _oldest ??= node;
+            _index.Add(key, node);
+            _bytes += node.Value.Length;
+        }
+
+        private Node Victim()
+        {
+            _hand ??= _oldest!;
+            while (_hand.Visited)
+            {
+                _hand.Visited = false;
+                _hand = _hand.Newer ?? _oldest!;
+            }
+            return _hand;
+        }
+
+        private void Drop(Node node)
+        {
+            if (_hand == node)
+                _hand = node.Newer;
+            if (node.Newer is null)
+                _newest = node.Older;
+            else
+                node.Newer.Older = node.Older;
+            if (node.Older is null)
+                _oldest = node.Newer;
+            else
+                node.Older.Newer = node.Newer;
+            _index.Remove(node.Key);
+            _bytes -= node.Value.Length;
+        }
+    }
+}
+
+// The towers behind the sentinel are the cache's only storage, and an eviction unlinks its node at every level.
+namespace SkipListUnlinksEveryLevel.Correct
+{
+    public sealed class SkipListCache(int capacity)
+    {
+        private const int Levels = 12;
+
+        private sealed class Tower(long offset, byte[] data, int height)
+        {
+            public long Offset { get; } = offset;
+            public byte[] Data { get; set; } = data;
+            public Tower?[] Forward { get; } = new Tower?[height];
+        }
+
+        private readonly Tower _sentinel = new(long.MinValue, [], Levels);
+        private int _count;
+
+        [LendsMemory]
+        public ReadOnlyMemory<byte> Find(long offset) =>
+            Before(offset)[0].Forward[0] is { } found && found.Offset == offset ? found.Data : default;
+
+        public void Put(long offset, byte[] data)
+        {
+            Tower[] before = Before(offset);
+            if (before[0].Forward[0] is { } known && known.Offset == offset)
+            {
+                known.Data = data;
+                return;
+            }
+            int height = 1;
+            while (height < Levels && Random.Shared.Next(2) == 0)
+                height++;
+            var tower = new Tower(offset, data, height);
+            for (int level = 0; level < height; level++)
+            {
+                tower.Forward[level] = before[level].Forward[level];
+                before[level].Forward[level] = tower;
+            }
+            if (++_count > capacity)
+                EvictLowest();
+        }
+
+        private void EvictLowest()
+        {
+            Tower lowest = _sentinel.Forward[0]!;
+            for (int level = 0; level < lowest.Forward.Length; level++)
+                _sentinel.Forward[level] = lowest.Forward[level];
+            _count--;
+        }
+
+        private Tower[] Before(long offset)
+        {
+            var path = new Tower[Levels];
+            Tower at = _sentinel;
+            for (int level = Levels - 1; level >= 0; level--)
+            {
+                while (at.Forward[level] is { } next && next.Offset < offset)
+                    at = next;
+                path[level] = at;
+            }
+            return path;
+        }
+    }
+}
+
+// The tree is the cache's storage, rotations only relink present nodes, and the memo of the last hit is cleared with its node.
+namespace TreapRotatesItsOwnNodes.Correct
+{
+    public sealed class TreapCache(int capacity)
+    {
+        private sealed class Node(int key, byte[] glyph, long born)
+        {
+            public readonly int Key = key;
+            public readonly long Born = born;
+            public byte[] Glyph = glyph;
+            public Node? Left,
+                Right;
+        }
+
+        private Node? _root,
+            _lastHit;
+        private int _count;
+
+        [LendsMemory]
+        public byte[]? Find(int key)
+        {
+            if (_lastHit?.Key == key)
+                return _lastHit.Glyph;
+            Node? at = _root;
+            while (at is not null && at.Key != key)
+                at = key < at.Key ? at.Left : at.Right;
+            _lastHit = at;
+            return at?.Glyph;
+        }
+
+        public void Put(int key, byte[] glyph, long born)
+        {
+            _root = Insert(_root, key, glyph, born);
+            if (_count <= capacity)
+                return;
+            Node oldest = _root;
+            if (ReferenceEquals(_lastHit, oldest))
+                _lastHit = null;
+            _root = Merge(oldest.Left, oldest.Right);
+            _count--;
+        }
+
+        private Node Insert(Node? at, int key, byte[] glyph, long born)
+        {
+            if (at is null)
+            {
+                _count++;
+                return new Node(key, glyph, born);
+            }
+            if (key == at.Key)
+            {
+                at.Glyph = glyph;
+                return at;
+            }
+            Node child =
+                key < at.Key
+                    ? at.Left = Insert(at.Left, key, glyph, born)
+                    : at.Right = Insert(at.Right, key, glyph, born);
+            if (child.Born >= at.Born)
+                return at;
+            if (child == at.Left)
+                (at.Left, child.Right) = (child.Right, at);
+            else
+                (at.Right, child.Left) = (child.Left, at);
+            return child;
+        }
+
+        private static Node? Merge(Node? low, Node? high)
+        {
+            if (low is null || high is null)
+                return low ?? high;
+            if (low.Born <= high.Born)
+            {
+                low.Right = Merge(low.Right, high);
+                return low;
+            }
+            high.Left = Merge(low, high.Left);
+            return high;
+        }
     }
 }

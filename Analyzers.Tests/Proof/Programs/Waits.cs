@@ -1,7 +1,6 @@
 // Each part is counted before its first await or yield, and the pause between parts holds nothing.
 namespace AsyncIteratorCountsEachPart.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IVideo
     {
         [LendsMemory(GrowingOnly = true)]
@@ -39,7 +38,6 @@ namespace AsyncIteratorCountsEachPart.Correct
 // The await runs only on a miss, when the variable holds nothing.
 namespace AwaitOnMissPathOnly.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IThumbnails
     {
         [LendsMemory(GrowingOnly = true)]
@@ -78,7 +76,6 @@ namespace AwaitOnMissPathOnly.Correct
 // The value is counted as waiting during the first await and as sending during the second.
 namespace CountMovesBetweenStages.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IScans
     {
         [LendsMemory(GrowingOnly = true)]
@@ -120,7 +117,6 @@ namespace CountMovesBetweenStages.Correct
 // The counter grows in the same call, exactly when the dictionary took the copy.
 namespace CounterAfterTryAdd.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IBlobs
     {
         [TracksMemory]
@@ -162,7 +158,6 @@ namespace CounterAfterTryAdd.Correct
 // The envelope's constructor reports the copy before the channel gets it.
 namespace EnvelopeReportsInConstructor.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     internal sealed class Envelope : IDisposable
     {
         public Envelope(int region, CachedEntries entries, MemoryTrace trace)
@@ -209,7 +204,6 @@ namespace EnvelopeReportsInConstructor.Correct
 // The only earlier await is the byte budget's own acquisition of this value's size.
 namespace HandWrittenByteBudget.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IRows
     {
         [LendsMemory(GrowingOnly = true)]
@@ -269,7 +263,6 @@ namespace HandWrittenByteBudget.Correct
 // The copies are gathered in a local list and all reported before they enter the field.
 namespace LocalBatchIsReportedTogether.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class CatchUp(EntryCache log, MemoryTrace trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -300,7 +293,6 @@ namespace LocalBatchIsReportedTogether.Correct
 // On a miss the out variable is null during the awaits; on a hit nothing is awaited before the count.
 namespace MissIsLoadedFromOrigin.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IAssets
     {
         bool TryGet(string path, [LendsMemory(GrowingOnly = true), NotNullWhen(true)] out byte[]? content);
@@ -346,7 +338,6 @@ namespace MissIsLoadedFromOrigin.Correct
 // A copy is reported before it is queued unless it is empty or accounting is off, and then nothing is owed.
 namespace OptionalTraceAndEmptyCopy.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class Follower(EntryCache log, MemoryTrace? trace) : IDisposable
     {
         [OwnsMemory(MemoryPortion.None)]
@@ -379,7 +370,6 @@ namespace OptionalTraceAndEmptyCopy.Correct
 // The copy is reported in the same lock that queues it, so no consumer sees it uncounted.
 namespace ReportAfterEnqueueInLock.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed class ApplyQueue(EntryCache log, MemoryTrace trace) : IDisposable
     {
         private readonly object _gate = new();
@@ -421,7 +411,6 @@ namespace ReportAfterEnqueueInLock.Correct
 // The only wait before the count is its own reservation, which travels with the item and is disposed by the reader.
 namespace ReservationTravelsInRecord.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface ITiles
     {
         [LendsMemory(GrowingOnly = true)]
@@ -458,7 +447,6 @@ namespace ReservationTravelsInRecord.Correct
 // The awaited helper does nothing but wait for this value's own reservation, with a timeout.
 namespace ReserveThroughTimeoutWrapper.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IPages
     {
         [LendsMemory(GrowingOnly = true)]
@@ -494,7 +482,6 @@ namespace ReserveThroughTimeoutWrapper.Correct
 // Each attempt fetches the value anew, and the back-off holds nothing.
 namespace RetryFetchesAgain.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface ISegments
     {
         [LendsMemory(GrowingOnly = true)]
@@ -531,7 +518,6 @@ namespace RetryFetchesAgain.Correct
 // A scope object counts the value during the wait, and the queue's counter takes over before the scope ends.
 namespace ScopeCountsThenQueueTakesOver.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IEvents
     {
         [LendsMemory(GrowingOnly = true)]
@@ -590,7 +576,6 @@ namespace ScopeCountsThenQueueTakesOver.Correct
 // Only the length crosses the waits; the bytes are fetched after their room is reserved.
 namespace SizeIsReadThenReserved.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IArchives
     {
         [LendsMemory(GrowingOnly = true)]
@@ -622,7 +607,6 @@ namespace SizeIsReadThenReserved.Correct
 // One helper stores the copy and the next one counts it, within one synchronous call.
 namespace StoreHelperThenChargeHelper.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IDocuments
     {
         [TracksMemory]
@@ -669,7 +653,6 @@ namespace StoreHelperThenChargeHelper.Correct
 // The slow path waits only for the reservation that the fast path was refused.
 namespace TryReserveThenWait.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IChunks
     {
         [LendsMemory(GrowingOnly = true)]
@@ -701,7 +684,6 @@ namespace TryReserveThenWait.Correct
 // Both values wait only for the one reservation that covers their sum, and the later counter is a second view of the same bytes.
 namespace TwoValuesOneReservation.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public sealed record Article(byte[] Head, byte[] Body)
     {
         public long Size => Head.Length + Body.Length;
@@ -745,7 +727,6 @@ namespace TwoValuesOneReservation.Correct
 // The watch counts a value while it is queued, and the trace counts it while it is sent.
 namespace WatchedQueueThenInFlight.Correct
 {
-    // option: build_property.MemTraceAnalysisLevel = 0.9
     public interface IMails
     {
         [LendsMemory]

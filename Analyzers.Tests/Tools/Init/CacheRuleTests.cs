@@ -60,37 +60,6 @@ public sealed class CacheRuleTests
     }
 
     [Theory]
-    [InlineData("0.8", "true", false)]
-    [InlineData("0.9", "true", false)]
-    [InlineData("1.0", "true", true)]
-    [InlineData("", "false", true)]
-    public void LineThatOnlyALimitJustifies_IsACommentBehindAnOlderGate(string level, string hasPackage, bool isActive)
-    {
-        var project = CacheSources.Load(
-            Class("ItemCache", "_items", "Schema", s_tests[0].Code) + CacheSources.PageCache
-        ) with
-        {
-            Options = new(
-                [],
-                new TestOptions(
-                    new Dictionary<string, string>
-                    {
-                        ["build_property.MemTraceAnalysisLevel"] = level,
-                        ["build_property._MemTraceHasPackage"] = hasPackage,
-                    }
-                )
-            ),
-        };
-
-        var lines = new InitPlan([project]).Proposals.ToDictionary(
-            line => line.Member.ContainingType.Name,
-            line => line.IsSure
-        );
-
-        Assert.Equal((true, isActive), (lines["PageCache"], lines["ItemCache"]));
-    }
-
-    [Theory]
     [InlineData("static byte[][] cache = [[1], [2]];", "", false)]
     [InlineData("static byte[][] cache = Build(); static byte[][] Build() => [];", "", false)]
     [InlineData("static byte[][] cache = new byte[9][]; static Codes() { cache[0] = [1]; }", "", false)]

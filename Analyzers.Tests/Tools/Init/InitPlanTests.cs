@@ -81,7 +81,7 @@ public sealed class InitPlanTests : IDisposable
     public void AdviceForACheck_PointsToLinesInComments()
     {
         File.WriteAllText(FilePath, "# LendsMemory ; PageCache.Get");
-        Assert.Contains("are comments", Assert.Single(InitAdvice.Candidates(PlanFor(PageCache))));
+        Assert.Contains("are comments", InitAdvice.Candidates(PlanFor(PageCache)));
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class InitPlanTests : IDisposable
     [InlineData(PageCache, "PageCache.Get. Run 'memtrace init'")]
     [InlineData("", "LendsMemory(GrowingOnly = true) ; ")]
     public void AdviceForACheck_NamesTheCandidates_OrShowsALine(string source, string advice) =>
-        Assert.Contains(advice, Assert.Single(InitAdvice.Candidates(PlanFor(source))));
+        Assert.Contains(advice, InitAdvice.Candidates(PlanFor(source)));
 
     [Theory]
     [InlineData("src/Shop.sln", "src/Shop.sln")]

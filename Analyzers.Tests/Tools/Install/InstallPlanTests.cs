@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Common;
+using System.Xml.Linq;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Install;
@@ -42,22 +42,22 @@ public sealed class InstallPlanTests : IDisposable
         Assert.Empty(Plan().Changes);
     }
 
-    [Theory]
-    [InlineData("0.8")]
-    [InlineData(null)]
-    public async Task FirstInstallation_WritesItsLevel_AndALaterOneKeepsWhatIsThere(string? kept)
+    [Fact]
+    public async Task FileWithThePackages_SetsOnlyTheVersion_AndALaterInstallationKeepsAnEdit()
     {
         const string File = $"Shop/{BuildFiles.PackagesFile}";
         await InstallAsync();
-        var line = Assert.Single(Read(File).Split('\n'), line => line.Contains("<MemTraceAnalysisLevel "));
-        Assert.Contains($">{AnalysisLevel.Latest.Name}<", line);
+        var properties = XDocument.Parse(Read(File)).Descendants("PropertyGroup").Elements();
+        Assert.Equal(
+            ["MemTracePackageVersion", "_MemTracePackagesImported"],
+            properties.Select(one => one.Name.LocalName)
+        );
 
-        // A file from before the levels has no such line.
-        var older = Read(File).Replace(line, kept is null ? "" : line.Replace(AnalysisLevel.Latest.Name, kept));
-        _folder.Write(File, older.Replace($">{ToolPackages.Version}<", ">0.8.0<"));
+        var edited = Read(File).Replace("</PropertyGroup>", "<MemTracePools>true</MemTracePools></PropertyGroup>");
+        _folder.Write(File, edited.Replace($">{ToolPackages.Version}<", ">1.0.0<"));
         await InstallAsync();
 
-        Assert.Equal(older, Read(File));
+        Assert.Equal(edited, Read(File));
     }
 
     [Fact]

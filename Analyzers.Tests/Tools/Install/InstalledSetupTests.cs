@@ -84,6 +84,39 @@ public sealed class InstalledSetupTests(InstalledTool tool)
         await tool.DotNetAsync(0, "restore", "Locked/Other", "--locked-mode");
     }
 
+    [Theory]
+    [InlineData("PackedOne", "<TargetFramework>net10.0</TargetFramework>")]
+    [InlineData(
+        "PackedTwo",
+        "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks><LangVersion>12</LangVersion>"
+    )]
+    public async Task PackedLibrary_DependsOnTheRuntime_OnlyOnceItUsesIt(string library, string frameworks)
+    {
+        PackageFeed packed = new(tool.PathOf($"{library}.packages"));
+        tool.WriteProject(library, frameworks);
+        tool.Write(
+            $"{library}/Code.cs",
+            "public class PageCache { readonly Dictionary<int, byte[]> _pages = []; public byte[] Get(int id) => _pages[id]; }"
+        );
+        await tool.MemTraceAsync(0, "init", library, "--install");
+
+        Assert.Empty(await DependenciesAsync());
+
+        tool.Write(
+            $"{library}/Traced.cs",
+            "#if NET\npublic class Traced { public MemTrace.MemoryTrace Trace { get; } = new(\"pages\"); }\n#endif"
+        );
+        Assert.Equal(["MemTrace"], await DependenciesAsync());
+
+        async Task<IEnumerable<string?>> DependenciesAsync()
+        {
+            await tool.DotNetAsync(0, "pack", library, "-m:1", "-o", packed.Folder);
+            return from element in packed.Manifest(library).Descendants()
+                where element.Name.LocalName == "dependency"
+                select (string?)element.Attribute("id");
+        }
+    }
+
     [Fact]
     public async Task WithoutASourceForThePackage_NothingIsChanged()
     {
@@ -104,7 +137,7 @@ public sealed class InstalledSetupTests(InstalledTool tool)
         string[] Files() => [.. Directory.GetFiles(tool.PathOf("Unreachable")).Order().Select(File.ReadAllText)];
     }
 
-    /// <summary>No project is an executable, so only the installed settings make the gate follow references.</summary>
+    /// <summary>No project is an executable.</summary>
     private void WriteSolutionWithEveryLayout()
     {
         tool.Write("Layouts/Directory.Build.targets", "<Project />");

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
@@ -210,16 +211,19 @@ public sealed class MapBuilderTests
             "App",
             library
         );
-        var withOption = project with
+        var turnedOff = project with
         {
-            Options = new AddedSettings(checksPools: false, [], checksLibraryCaches: true).AddTo(project.Options),
+            Options = new(
+                [],
+                new TestOptions(new Dictionary<string, string> { [BuildProperties.LibraryCaches] = "false" })
+            ),
         };
 
-        var result = new SolutionHolders([withOption]).AddTo(await TargetResult.CheckAsync(withOption), withOption);
+        var result = new SolutionHolders([project]).AddTo(await TargetResult.CheckAsync(project), project);
 
         Assert.StartsWith("2 caches, 1 holder: 1 uncounted.", MapOf(project).Summary);
-        Assert.Equal(["IDistributedCache"], new InitPlan([project]).LibraryCaches);
-        Assert.Empty(new InitPlan([withOption]).LibraryCaches);
+        Assert.Empty(new InitPlan([project]).UncheckedLibraryCaches);
+        Assert.Equal(["IDistributedCache"], new InitPlan([turnedOff]).UncheckedLibraryCaches);
         Assert.True(result.IsAnnotated);
         Assert.Equal("MT1010", Assert.Single(result.Findings).Rule.Id);
     }
@@ -241,10 +245,6 @@ public sealed class MapBuilderTests
             }
             """;
         var project = Load(HolderRun.Cache + Reader, "App", library);
-        project = project with
-        {
-            Options = new AddedSettings(checksPools: false, [], checksLibraryCaches: true).AddTo(project.Options),
-        };
 
         var map = MapOf(project);
 
@@ -261,7 +261,7 @@ public sealed class MapBuilderTests
     public void StoredProgram_HasAsManyHoldersAsInACheck(string name)
     {
         var compilation = HolderRun.Project("App", HolderProgramTests.Programs[name].PaddedSource);
-        LoadedProject project = new("App", Path.GetFullPath("/App/App.csproj"), compilation, AtLevel.Named("latest"));
+        LoadedProject project = new("App", Path.GetFullPath("/App/App.csproj"), compilation, new([]));
 
         Assert.Contains($", {new SolutionHolders([project]).Count} holder", MapOf(project).Summary);
     }

@@ -70,11 +70,7 @@ public sealed class MeasureErrorTests : IDisposable
     public async Task ProcessIdThatIsNoNumber_GetsPlainWords(string id) =>
         Assert.EndsWith(
             $"\n--process-id: '{id}' is no process id. Give its number, or use --name.\n",
-            await ToolRun.OutputAsync(
-                (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
-                ["measure", "--process-id", id],
-                exitCode: 2
-            )
+            await ToolRun.OutputAsync(["measure", "--process-id", id], exitCode: 2)
         );
 
     [Fact]
@@ -128,7 +124,6 @@ public sealed class MeasureErrorTests : IDisposable
     private async Task<string> ErrorOfAsync(string line)
     {
         var text = await ToolRun.OutputAsync(
-            (args, output, error) => Tool.Program.RunAsync(args, new(output, error)),
             [.. line.Split(' ').Select(word => word.Replace("~", _folder.Path, StringComparison.Ordinal))],
             exitCode: 2
         );

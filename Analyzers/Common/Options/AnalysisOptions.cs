@@ -15,8 +15,7 @@ internal static class AnalysisOptions
     public static FlowOptions For(AnalyzerConfigOptionsProvider provider, SyntaxTree tree) =>
         new(
             provider.GetOptions(tree).TryGetValue(Exceptions, out var value)
-                && value.Trim().Equals("all", StringComparison.OrdinalIgnoreCase),
-            BuildProperties.LevelOf(provider).WarnsOfLateCounts
+                && value.Trim().Equals("all", StringComparison.OrdinalIgnoreCase)
         );
 
     /// <summary>The value of <see cref="Exceptions"/> if it is invalid. EditorConfig allows <c>unset</c> for every option.</summary>

@@ -6,7 +6,6 @@ namespace MemTrace.Analyzers.Common;
 /// <summary>The MSBuild properties that the analyzers and fixes read. An unset property arrives as an empty string.</summary>
 internal static class BuildProperties
 {
-    public const string Level = "build_property.MemTraceAnalysisLevel";
     public const string Pools = "build_property.MemTracePools";
     public const string FollowReferences = "build_property.MemTraceFollowReferences";
     public const string LibraryCaches = "build_property.MemTraceLibraryCaches";
@@ -18,15 +17,6 @@ internal static class BuildProperties
     private const string RequiresCache = "build_property.MemTraceRequiresCache";
     private const string GateSeverity = "build_property._MemTraceGateSeverity";
 
-    public static AnalysisLevel LevelOf(AnalyzerOptions options) => LevelOf(options.AnalyzerConfigOptionsProvider);
-
-    /// <summary>An invalid value counts as the default.</summary>
-    public static AnalysisLevel LevelOf(AnalyzerConfigOptionsProvider options) =>
-        AnalysisLevel.Named(Read(options, Level)) ?? AnalysisLevel.Default;
-
-    public static string? InvalidLevel(AnalyzerOptions options) =>
-        Read(options, Level) is var name && AnalysisLevel.Named(name) is null ? name : null;
-
     public static bool ChecksPools(AnalyzerOptions options) => IsOn(options, Pools);
 
     public static string? InvalidPoolsValue(AnalyzerOptions options) =>
@@ -35,7 +25,7 @@ internal static class BuildProperties
     /// <summary>Null if neither the project nor its mode says.</summary>
     public static bool? FollowsReferences(AnalyzerOptions options) => Flag(options, FollowReferences);
 
-    public static bool ChecksLibraryCaches(AnalyzerOptions options) => IsOn(options, LibraryCaches);
+    public static bool ChecksLibraryCaches(AnalyzerOptions options) => Flag(options, LibraryCaches) ?? true;
 
     public static bool ChecksBufferCollections(AnalyzerOptions options) => IsOn(options, BufferCollections);
 
@@ -60,8 +50,6 @@ internal static class BuildProperties
     private static bool? Flag(AnalyzerOptions options, string key) =>
         bool.TryParse(Read(options, key), out var isOn) ? isOn : null;
 
-    private static string Read(AnalyzerOptions options, string key) => Read(options.AnalyzerConfigOptionsProvider, key);
-
-    private static string Read(AnalyzerConfigOptionsProvider options, string key) =>
-        options.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";
+    private static string Read(AnalyzerOptions options, string key) =>
+        options.AnalyzerConfigOptionsProvider.GlobalOptions.TryGetValue(key, out var value) ? value.Trim() : "";
 }

@@ -181,7 +181,6 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 Movable = Movable,
                 IsShared = collection => MayOverlapItself(method) && CountingTypes.IsShared(type, collection, context),
                 Recodes = CountingTypes.Recodes,
-                FindsDoubledDifferences = context.Project.Level.FindsDoubledDifferences,
             },
             Flows = users.Flows,
             Statistics = context.Project.Statistics,

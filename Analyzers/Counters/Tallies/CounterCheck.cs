@@ -19,7 +19,6 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     /// <summary>How many iterations may leave the counter behind. The path may add up their sizes, and apply them later.</summary>
     private const int MaxOpenSteps = 2;
 
-    private const string StaysCounted = "an element stays counted outside its collection";
     private static readonly Reason s_clearedOnOtherPaths = Remedy.ChangeBoth.For(
         "it is set to zero, and only other paths clear its elements"
     );
@@ -213,7 +212,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             lag.Kind == MismatchKind.Fault && lag is { Sign: < 0 } or { HasUpdate: true, Change: ChangeKind.Removed };
     }
 
-    public override void OnUnguardedWait(PathRun path) => NoteLossOnException(path);
+    public override void OnUnguardedWait(PathRun path, Thrown exception) => NoteLossOnException(path, exception);
 
     public override void OnJoin(PathRun path)
     {
@@ -259,7 +258,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
         var isInLoop = path.State.Tally.Earlier is not null;
         EndStep(path);
         if (exception is { IsExplicit: false, IsFromOtherCode: true })
-            NoteLossOnException(path);
+            NoteLossOnException(path, exception);
         var getsNewValue = path.State.Tally is { Reset: null } or { Update: not null, Changes: [] };
         _mayExplainZero |= getsNewValue && path.State.Tally.Has(TallyFlags.Recounted);
 
@@ -382,7 +381,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
     }
 
     /// <summary>An exception here leaves the counter too high, or too low, by every measure.</summary>
-    private void NoteLossOnException(PathRun path)
+    private void NoteLossOnException(PathRun path, Thrown exception)
     {
         var tally = path.State.Tally;
         if (tally.Drifts.IsEmpty || role != MemberRole.Ordinary || tally.Has(TallyFlags.Recounted))
@@ -390,7 +389,7 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
 
         var removal = tally.Changes.FirstOrDefault(change => change.Kind == ChangeKind.Removed)?.Site ?? tally.Update;
         if (removal is not null && DriftsBy(1))
-            _mismatches.Add(new(MismatchKind.OnException, removal, path.Node, StaysCounted));
+            _mismatches.Add(Mismatch.OnException(exception, removal, path.Node));
         else if (tally is { Update: null, Changes: [{ Kind: ChangeKind.Inserted } insertion] } && DriftsBy(-1))
             _mismatches.Add(
                 new(MismatchKind.Unclear, insertion.Site, path.Node, s_countedLate) { Change = insertion.Kind }

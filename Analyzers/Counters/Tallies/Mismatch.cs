@@ -10,6 +10,8 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
     public const string NoElement =
         "this amount matches no element that enters or leaves the collections which it measures";
 
+    private const string StaysCounted = "an element stays counted outside its collection";
+
     public Mismatch(MismatchKind kind, Site site, PathNode node, Reason doubt)
         : this(kind, site, node, doubt.Text) => Remedy = doubt.Remedy;
 
@@ -54,6 +56,15 @@ internal sealed record Mismatch(MismatchKind Kind, Site Site, PathNode Node, str
 
     /// <summary>The fault that an undecided path would be. It is only for explanations.</summary>
     public string? Suspicion { get; init; }
+
+    /// <summary>An exception leaves the counter too high. For a cancellation that is a fault, unless a caller catches it and corrects the counter.</summary>
+    public static Mismatch OnException(Thrown exception, Site site, PathNode node) =>
+        exception.IsCancellation
+            ? new(MismatchKind.Fault, site, node, $"{StaysCounted} when an await is canceled")
+            {
+                DependsOnCallers = true,
+            }
+            : new(MismatchKind.OnException, site, node, StaysCounted);
 
     /// <summary>The fault of an update that is known to be for an element.</summary>
     public Mismatch AsStray() =>

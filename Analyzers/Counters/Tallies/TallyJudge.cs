@@ -217,8 +217,7 @@ internal sealed class TallyJudge(
     }
 
     /// <summary>The drift is what was counted beyond the real change. So it is half of the counted amount if that has the change twice.</summary>
-    private bool IsDifferenceAddedTwice(Value drift) =>
-        _scope.FindsDoubledDifferences && _tally.Counted.Equals(drift.Times(2));
+    private bool IsDifferenceAddedTwice(Value drift) => _tally.Counted.Equals(drift.Times(2));
 
     /// <summary>An element leaves with its stored cost, and its payload enters another collection with its length. The two may be equal.</summary>
     private bool MayKeepSizeInMove(ElementChange removal, Measure measure, Value drift) =>

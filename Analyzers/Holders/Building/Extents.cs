@@ -67,6 +67,17 @@ internal sealed class Extents(GraphWriter writer)
             _ => length?.ConstantValue.HasValue == true ? Allocation.Fixed : Allocation.New,
         };
 
+    /// <summary>The place at which a range starts, or an argument that says where a copy starts. Null for any other code.</summary>
+    public static IOperation? PositionIn(IOperation code) =>
+        code switch
+        {
+            IRangeOperation range => ExpressionBuilder.WithoutConversions(range.LeftOperand),
+            IArgumentOperation { Parameter.Name: "destinationIndex" or "dstOffset" or "arrayIndex" } target =>
+                target.Value,
+            IArgumentOperation source when IsStart(source) => source.Value,
+            _ => null,
+        };
+
     private static bool IsStart(IArgumentOperation argument) =>
         argument.Parameter?.Name is "start" or "startIndex" or "index" or "offset" or "sourceIndex" or "srcOffset";
 

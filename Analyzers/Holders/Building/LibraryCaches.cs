@@ -4,12 +4,12 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
-/// <summary>The sources that <c>MemTraceLibraryCaches</c> adds: each overload of the <c>retrieves</c> rows in the cache libraries.</summary>
+/// <summary>The sources in the <see cref="CacheLibraries"/>: each overload of the <c>retrieves</c> rows.</summary>
 internal static class LibraryCaches
 {
     public static IEnumerable<IMethodSymbol> SourcesIn(Compilation compilation) =>
         from library in compilation.SourceModule.ReferencedAssemblySymbols
-        where KnownAssemblies.IsCacheLibrary(library.Name)
+        where CacheLibraries.Includes(library.Name)
         from type in ShapeTable.TypesIn(library.GlobalNamespace)
         where type.DeclaredAccessibility == Accessibility.Public
         from method in type.GetMembers().OfType<IMethodSymbol>()
@@ -17,7 +17,7 @@ internal static class LibraryCaches
         select method;
 
     public static bool Retrieves(IMethodSymbol method) =>
-        KnownAssemblies.IsCacheLibrary(method.ContainingAssembly?.Name) && method.HasTag("retrieves");
+        CacheLibraries.Includes(method.ContainingAssembly?.Name) && method.HasTag("retrieves");
 
     /// <summary>The cached value is the result or an <c>out</c> argument.</summary>
     public static bool IsSource(IMethodSymbol method, int port) =>

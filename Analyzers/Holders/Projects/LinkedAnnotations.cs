@@ -23,15 +23,9 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
             cancellationToken
         );
 
-    /// <summary>Like an annotation file, the setting of the analyzed project also holds for the projects below it.</summary>
-    public bool ChecksLibraryCaches(LinkedProject project) =>
-        AnalyzedAbove(project).Append(project).Any(one => one.Input.ChecksLibraryCaches);
-
     /// <summary>False if a source of cached bytes is annotated only in a file that the project's own build does not read.</summary>
     public bool OwnBuildKnowsAllSources(LinkedProject project)
     {
-        if (ChecksLibraryCaches(project) && !project.Input.ChecksLibraryCaches)
-            return false;
         var known = project.OwnScope.SelectMany(seen => _own[seen].Targets).Select(target => target.Annotation);
         var unknown = TargetsIn(project).Select(target => target.Annotation).Except(known);
         return !unknown.Any(annotation =>

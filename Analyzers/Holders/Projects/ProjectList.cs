@@ -30,21 +30,18 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
 
     public bool FollowsReferences => Flag("follows") ?? false;
 
-    public bool ChecksLibraryCaches => Flag("libraryCaches") ?? false;
+    public bool ChecksLibraryCaches => Flag("libraryCaches") ?? true;
 
     public bool? IsDeclaredTest => Flag("test");
 
     public bool IsForNativeAot => Flag("aot") ?? false;
 
-    public AnalysisLevel Level => AnalysisLevel.Named(values["level"].FirstOrDefault()) ?? AnalysisLevel.Default;
-
     /// <summary>Searches the text without parsing it. Even an alias of an attribute has to spell its name once.</summary>
     public bool MayHaveSources(CancellationToken cancellationToken) =>
-        ChecksLibraryCaches
-        || values.Contains(AnnotationsKey)
+        values.Contains(AnnotationsKey)
         || Files(SourceKey)
             .Select(file => file.GetText(cancellationToken)!.ToString())
-            .Any(text => MemoryAttributeNames.Short.Any(text.Contains));
+            .Any(text => MemoryAttributeNames.Short.Any(text.Contains) || MayNameLibraryCache(text));
 
     public UnlinkedProject Parse(Compilation analyzed, CancellationToken cancellationToken)
     {
@@ -70,7 +67,6 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             ChecksLibraryCaches = ChecksLibraryCaches,
             IsDeclaredTest = IsDeclaredTest,
             IsForNativeAot = IsForNativeAot,
-            Level = Level,
             PendingGenerators = [.. Generators()],
             ListedSettings =
             [
@@ -81,6 +77,8 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
             ],
         };
     }
+
+    private bool MayNameLibraryCache(string source) => ChecksLibraryCaches && source.Contains(CacheLibraries.Namespace);
 
     private IEnumerable<IIncrementalGenerator> Generators()
     {

@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// <param name="Compilation">It shares its symbols with the other linked projects.</param>
 /// <param name="Contracts">The contracts that its code sees, or null if there are none.</param>
 /// <param name="IsTest">It is a test project.</param>
-/// <param name="ChecksLibraryCaches">What its code gets from a cache library is a source.</param>
+/// <param name="ChecksLibraryCaches">Its code may use a cache library, and what it gets there is a source.</param>
 /// <param name="IsForNativeAot">It has <c>PublishAot</c> or <c>IsAotCompatible</c>.</param>
 internal sealed record SourceProject(
     Compilation Compilation,

@@ -30,13 +30,10 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>Its own build follows references.</summary>
     public bool FollowsReferences { get; init; }
 
-    /// <summary>Its own build has <c>MemTraceLibraryCaches</c>.</summary>
-    public bool ChecksLibraryCaches { get; init; }
+    /// <summary>The MSBuild property <c>MemTraceLibraryCaches</c>.</summary>
+    public bool ChecksLibraryCaches { get; init; } = true;
 
     public bool IsForNativeAot { get; init; }
-
-    /// <summary>The level of its own build.</summary>
-    public AnalysisLevel Level { get; init; } = AnalysisLevel.Default;
 
     /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
     public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
@@ -47,8 +44,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
     /// <summary>The MSBuild property <c>IsTestProject</c>, if it is set.</summary>
     public bool? IsDeclaredTest { get; init; }
 
-    public bool IsTest =>
-        IsDeclaredTest ?? References.Any(reference => KnownAssemblies.IsTestFramework(reference.Name));
+    public bool IsTest => TestProjects.IsTest(IsDeclaredTest, References.Select(reference => reference.Name));
 
     public static UnlinkedProject Analyzed(Compilation compilation, AnalyzerOptions options) =>
         WithSettings(compilation, options, isAnalyzed: true);
@@ -84,12 +80,17 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
         return found;
     }
 
-    /// <summary>The project as the holder analysis reads it without the others.</summary>
-    public SourceProject Alone(MemoryContracts? contracts) =>
-        new(compilation, contracts, IsTest, ChecksLibraryCaches, IsForNativeAot);
+    /// <summary>The project as the holder analysis reads it.</summary>
+    /// <param name="linked">Its compilation, with the references that it has in that analysis.</param>
+    /// <param name="contracts">The contracts that its code sees there.</param>
+    public SourceProject AsSource(Compilation linked, MemoryContracts? contracts) =>
+        new(linked, contracts, IsTest, MayUseLibraryCache(linked), IsForNativeAot);
+
+    public bool MayUseLibraryCache(Compilation linked) => ChecksLibraryCaches && CacheLibraries.MayBeUsedIn(linked);
 
     public bool MayHaveSources(CancellationToken cancellationToken) =>
-        ChecksLibraryCaches || MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
+        MayUseLibraryCache(compilation)
+        || MemoryContracts.TryCreate(compilation, AnnotationFiles, cancellationToken) is not null;
 
     private static UnlinkedProject WithSettings(Compilation compilation, AnalyzerOptions options, bool isAnalyzed) =>
         new(compilation, ReferencesOf(compilation))
@@ -100,7 +101,6 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
             IsDeclaredTest = BuildProperties.IsTestProject(options),
             IsForNativeAot = BuildProperties.IsForNativeAot(options),
-            Level = BuildProperties.LevelOf(options),
         };
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>
@@ -110,10 +110,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             AnnotationFiles = list?.AnnotationFiles ?? [],
             MayHaveStaleLines = list is not null,
             FollowsReferences = list?.FollowsReferences ?? false,
-            ChecksLibraryCaches = list?.ChecksLibraryCaches ?? false,
+            ChecksLibraryCaches = list?.ChecksLibraryCaches ?? true,
             IsDeclaredTest = list?.IsDeclaredTest,
             IsForNativeAot = list?.IsForNativeAot ?? false,
-            Level = list?.Level ?? AnalysisLevel.Default,
         };
 
     private static IEnumerable<NamedReference> ReferencesOf(Compilation compilation) =>

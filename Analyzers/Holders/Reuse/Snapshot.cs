@@ -72,7 +72,6 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
     /// <summary>An editor makes new options for each snapshot, so build properties are compared by their effects.</summary>
     private bool HasSettingsOf(Snapshot other) =>
         Options.AdditionalFiles.SequenceEqual(other.Options.AdditionalFiles)
-        && Linked.Level == other.Linked.Level
         && ReferenceFollowing.IsOn(Compilation, Options) == ReferenceFollowing.IsOn(other.Compilation, other.Options)
         && Linked.Projects.Select(SettingsOf).SequenceEqual(other.Linked.Projects.Select(SettingsOf));
 

@@ -59,6 +59,9 @@ internal enum HolderKind
     Await,
     Reply,
 
+    /// <summary>A local buffer that gathers many entries.</summary>
+    Buffer,
+
     /// <summary>Code that cannot be read, or a limit of the analysis.</summary>
     Unchecked,
 }

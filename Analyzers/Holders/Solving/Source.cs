@@ -11,6 +11,9 @@ internal sealed record Source(ISymbol Member, int Port, bool Lends, bool Tracks)
 
     public bool IsAnnotated => Lends || Tracks;
 
+    /// <summary>Whether a local buffer can be a holder of its bytes. The entries of a tracked copy have that copy's count.</summary>
+    public bool ChecksLocalBuffers => Lends && !Tracks && !IsGrowingOnly;
+
     /// <summary>The class or interface of its cache.</summary>
     public ITypeSymbol Cache =>
         Member is IMethodSymbol { IsExtensionMethod: true } extension

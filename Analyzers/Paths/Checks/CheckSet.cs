@@ -25,7 +25,7 @@ internal sealed class CheckSet
     public Check[] InOrder(ExecutionOptions options) =>
         [
             KeptCopies,
-            .. options.ChecksQueues ? new[] { new QueueCheck() } : [],
+            new QueueCheck(),
             new ForeignValueCheck(),
             new PlainNumberCheck(),
             new UncountedCopyCheck(),

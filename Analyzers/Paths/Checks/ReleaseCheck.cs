@@ -106,15 +106,15 @@ internal sealed class ReleaseCheck : Check
     }
 
     /// <summary>An exception would leave the member at once, and lose the copies that only its variables hold.</summary>
-    public override void OnUnguardedWait(PathRun path) =>
-        MayEndHere(path, path.Instruction.Op == OpCode.Await ? path.State.CopiesIn(path.Argument(0)) : []);
+    public override void OnUnguardedWait(PathRun path, Thrown exception) =>
+        MayEndHere(path, path.Instruction.Op == OpCode.Await ? path.State.CopiesIn(path.Argument(0)) : [], exception);
 
     /// <summary>A consumer that is out of sight may throw, or stop for another reason. Only <c>finally</c> blocks run then.</summary>
     public override void OnYield(PathRun path, Value element)
     {
         var frames = path.State.Frame.Stack;
         if (frames.LastOrDefault(frame => frame.Function.Kind != FunctionKind.Synthetic) == path.State.Frame)
-            MayEndHere(path, path.State.CopiesIn(element));
+            MayEndHere(path, path.State.CopiesIn(element), new(IsExplicit: false, []) { IsFromOtherCode = true });
     }
 
     private static Reason CountedForAWhile(Field keeper) =>
@@ -124,7 +124,7 @@ internal sealed class ReleaseCheck : Check
     private static Field? FieldThatAlsoKeeps(Obligation result) =>
         result is { Layout.IsOnlyCounted: true, IsContent: false } ? result.StoredIn : null;
 
-    private static void MayEndHere(PathRun path, List<Symbol> pending)
+    private static void MayEndHere(PathRun path, List<Symbol> pending, Thrown exception)
     {
         var state = path.State;
         var held = state.Copies.Except(pending).Where(copy => IsHeldOnlyHere(state, copy)).ToList();
@@ -134,7 +134,7 @@ internal sealed class ReleaseCheck : Check
             path.Record(
                 path.Violation(ViolationKind.Unreleased, obligation, obligation.LossSite) with
                 {
-                    Exception = new(IsExplicit: false, []) { IsFromOtherCode = true },
+                    Exception = exception,
                     Trail = new(path.Trail, TrailStep.Exception, path.Site),
                 }
             );

@@ -34,4 +34,7 @@ internal sealed record Thrown(bool IsExplicit, ImmutableArray<Site> Finallies) :
 
     /// <summary>An <c>await</c> or a delegate throws it. Such code fails more often than a plain call.</summary>
     public bool IsFromOtherCode { get; init; }
+
+    /// <summary>It may be a cancellation, and no <c>catch</c> expects one.</summary>
+    public bool IsCancellation { get; init; }
 }

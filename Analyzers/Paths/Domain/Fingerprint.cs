@@ -398,6 +398,7 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
                 Mix(
                     status,
                     thrown.IsExplicit ? 2u
+                        : thrown.IsCancellation && _state.HasCountedBytes ? 6u
                         : thrown.IsFromCleanup ? 4u
                         : thrown.IsFromOtherCode && _state.HasCountedBytes ? 5u
                         : 3

@@ -74,7 +74,7 @@ internal abstract class Check
     public virtual void OnWait(PathRun path) { }
 
     /// <summary>The member awaits a task or calls a delegate outside of any <c>try</c>. No path follows an exception from there.</summary>
-    public virtual void OnUnguardedWait(PathRun path) { }
+    public virtual void OnUnguardedWait(PathRun path, Thrown exception) { }
 
     /// <summary>Other members may run before the path continues.</summary>
     public virtual void OnInterleave(PathRun path) { }

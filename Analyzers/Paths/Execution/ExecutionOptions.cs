@@ -11,9 +11,6 @@ internal sealed record ExecutionOptions
 
     public bool ChecksPools { get; init; }
 
-    /// <summary>A copy must be reported before it waits in an owned collection.</summary>
-    public bool ChecksQueues { get; init; }
-
     /// <summary>The analyzed object starts at its constructor, so nothing about its state is assumed.</summary>
     public bool IsHistory { get; init; }
 
@@ -40,9 +37,6 @@ internal sealed record ExecutionOptions
 
     /// <summary>The member may misuse a plain number, so a path matters even without a copy.</summary>
     public bool ChecksNumbers { get; init; }
-
-    /// <summary>A member whose retry loop uses up its budget is explored again, with <see cref="FailsOnce"/>.</summary>
-    public bool BoundsRetries { get; init; }
 
     /// <summary>A call that has thrown on a path succeeds the next time. So a retry loop has two iterations.</summary>
     public bool FailsOnce { get; init; }

@@ -31,8 +31,8 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
     /// <summary>The handler that an earlier call has thrown to. Null once anything changes that the handler could see.</summary>
     public Label? VisitedHandler { get; set; }
 
-    /// <summary>That earlier call was one that fails in correct programs too.</summary>
-    public bool HasThrownLikely { get; set; }
+    /// <summary>How often that earlier call fails.</summary>
+    public Likelihood LikeliestThrow { get; set; }
 
     /// <summary>It exists to see what one implementation of a virtual call does with a borrow. Other paths look at the other calls.</summary>
     public bool IsForImplementation { get; set; }
@@ -130,7 +130,7 @@ internal sealed class PathRun(Explorer explorer, State state, PathNode node)
         var other = new PathRun(Explorer, State.Clone(), Node.LinkTo(new()))
         {
             VisitedHandler = VisitedHandler,
-            HasThrownLikely = HasThrownLikely,
+            LikeliestThrow = LikeliestThrow,
             IsForImplementation = IsForImplementation,
             Trail = Trail,
             HasForked = true,

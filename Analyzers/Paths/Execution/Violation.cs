@@ -20,6 +20,10 @@ internal sealed record Violation(ViolationKind Kind, Obligation Copy, Site Site,
     /// <summary>The exception that left the member.</summary>
     public Thrown? Exception { get; init; }
 
+    /// <summary>Each cancellation leaves the copy in its trace. A rented buffer would only be collected.</summary>
+    public bool IsLostOnCancellation =>
+        Kind == ViolationKind.Unreleased && Exception is { IsCancellation: true } && !Copy.Origin.Source.IsRented;
+
     /// <summary>This call has shown that the copy was not released before, so the owner's history does not matter.</summary>
     public bool IsSelfContained { get; init; }
 

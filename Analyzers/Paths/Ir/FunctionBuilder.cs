@@ -94,6 +94,15 @@ internal class FunctionBuilder(int parameterCount)
         Mark(end);
     }
 
+    /// <summary>Emits <paramref name="body"/> in another region, and returns its register.</summary>
+    public int In(Region region, Func<int> body)
+    {
+        (var outer, Region) = (Region, region);
+        var result = body();
+        Region = outer;
+        return result;
+    }
+
     /// <summary>Emits <paramref name="body"/> and a handler that gets its exception.</summary>
     public void Try(Action body, Action<int> handler, bool isWritten = false)
     {

@@ -41,7 +41,14 @@ internal sealed record Region(
     bool IsInTry = false,
     Site? Finally = null,
     bool IsLoopCondition = false
-);
+)
+{
+    /// <summary>In an <c>await</c> of a call that gets a token, whether that token can be canceled. Null anywhere else.</summary>
+    public bool? CanCancel { get; init; }
+
+    /// <summary>A <c>catch</c> around it expects a cancellation.</summary>
+    public bool CatchesCancellation { get; init; }
+}
 
 /// <summary>A place in the source. Only lowering and the rules look inside.</summary>
 internal abstract record Site

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Execution;
 using Microsoft.CodeAnalysis;
@@ -7,7 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Paths.Lowering;
 
 /// <summary>One compilation, with what all its analyses share. Thread-safe.</summary>
-internal sealed class Project(Compilation compilation, MemoryContracts contracts, AnalysisLevel level)
+internal sealed class Project(Compilation compilation, MemoryContracts contracts)
 {
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
 
@@ -15,11 +14,8 @@ internal sealed class Project(Compilation compilation, MemoryContracts contracts
 
     public MemoryContracts Contracts => contracts;
 
-    public AnalysisLevel Level => level;
-
     /// <summary>The numbers without an attribute that are checked as counters, because a gauge returns them.</summary>
-    public HashSet<ISymbol> GaugedCounters =>
-        field ??= level.ChecksGaugedNumbers ? GaugedNumbers.In(compilation, ModelOf) : [];
+    public HashSet<ISymbol> GaugedCounters => field ??= GaugedNumbers.In(compilation, ModelOf);
 
     public Statistics Statistics { get; } = new();
 

@@ -92,7 +92,7 @@ internal sealed class CallerRules(MemberChecks members)
 
     /// <summary>No caller can keep an await from failing.</summary>
     private static bool IsOwnLossOnException(Verdict verdict) =>
-        verdict.Kind == FindingKind.NotReleasedOnException
+        verdict is { Kind: FindingKind.NotReleasedOnException } or { Example.IsLostOnCancellation: true }
         && verdict.Origin?.Source is { Kind: AcquisitionKind.Call, IsRented: false };
 
     /// <summary>The copy is lost only if the caller, which can reach it, does nothing with it.</summary>

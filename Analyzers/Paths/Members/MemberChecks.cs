@@ -20,14 +20,10 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
 
     public LoweringContext Context => context;
 
-    public FlowOptions Settings => settings;
-
     public ExecutionOptions OptionsFor(INamedTypeSymbol type) =>
         new()
         {
             AllExceptions = settings.AllExceptions,
-            ChecksQueues = settings.WarnsOfLateCounts,
-            BoundsRetries = context.Project.Level.BoundsRetries,
             ChecksPools = context.Contracts.ChecksPools,
             Flows = context.Flows,
             MayChangeOwner = MayChangeOwner,

@@ -189,13 +189,10 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             ? verdict.Doubted(Remedy.CopyBorrow.For("it may be only the current element of an enumerator"))
             : verdict;
 
-    /// <summary>As a suggestion, MT1006 is shown for such a wait too.</summary>
+    /// <summary>Waiting for the count's own reservation is no fault.</summary>
     private bool MayWaitForRoom(Verdict verdict, MemberCheck? check)
     {
-        if (
-            !members.Settings.WarnsOfLateCounts
-            || verdict.Example is not { Kind: ViolationKind.HeldAcrossSuspension, Site: SourceSite wait } held
-        )
+        if (verdict.Example is not { Kind: ViolationKind.HeldAcrossSuspension, Site: SourceSite wait } held)
             return false;
         var member = OperationsOf(check!.Method).ToList();
         var waits = new RoomWaits(OperationsOf, Context.Contracts.For);

@@ -63,7 +63,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                 ? Judge(FindingKind.PayloadCopied, unreported)
                 : Unreported(unreported)
         );
-        var unreleased = found[ViolationKind.Unreleased].ToLookup(Counts);
+        var unreleased = found[ViolationKind.Unreleased].ToLookup(loss => loss.IsLostOnCancellation || Counts(loss));
         var release = Best(
             ReleasedTwice([.. found[ViolationKind.ReleasedTwice]]),
             Judge(FindingKind.UsedAfterRelease, found[ViolationKind.UsedAfterRelease]),

@@ -13,7 +13,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
 
     public const int FewStates = 2;
 
-    /// <summary>Most explorations that need more steps than this do not finish within any budget.</summary>
+    /// <summary>Few explorations need more steps than this.</summary>
     private const int FirstSteps = 5_000;
 
     /// <summary>More steps than this for each instruction come from a loop whose states do not repeat.</summary>
@@ -78,14 +78,16 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
         outcome.Attempts.AddRange(inquiry.Attempts);
         outcome.Verdicts.RemoveAll(verdict => verdict.IsDoubtedSuggestion);
 
-        // Each further attempt of a retry loop multiplies the paths by those of its handler.
-        var spinsInRetries = outcome.RanOutOfBudget && outcome.Runs[0].Effort.HasRepeatedFailure;
-        if (!spinsInRetries || !options.BoundsRetries || options.FailsOnce)
+        if (!SpinsInRetries(outcome, options))
             return outcome;
         var bounded = Explore(entry, member, options with { FailsOnce = true }, isWanted);
         bounded.Attempts.InsertRange(0, outcome.Attempts);
         return bounded.Faults >= outcome.Faults ? bounded : outcome;
     }
+
+    /// <summary>Each further attempt of a retry loop multiplies the paths by those of its handler.</summary>
+    protected static bool SpinsInRetries(Outcome outcome, ExecutionOptions options) =>
+        outcome.RanOutOfBudget && outcome.Runs[0].Effort.HasRepeatedFailure && !options.FailsOnce;
 
     /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless they are costly.</summary>
     private static bool NeedsOnlyCheapRetries(Run first, ExecutionOptions options)

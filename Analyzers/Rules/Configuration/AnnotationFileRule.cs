@@ -32,7 +32,7 @@ public abstract class AnnotationFileRule : MemTraceAnalyzer
                 var isMistake = problem.Kind switch
                 {
                     AnnotationProblemKind.Invalid => true,
-                    _ when line.IsUndecodable && BuildProperties.LevelOf(file.Options).WarnsOfEncodings => !isPackage,
+                    _ when line.IsUndecodable => !isPackage,
                     AnnotationProblemKind.Mismatch => !isPackage,
                     AnnotationProblemKind.MayExistElsewhere => !isPackage && !isShared,
                     AnnotationProblemKind.MovedOrRenamed => !isPackage && !AnnotationFileOrigin.IsOutsideProject(path, options),

@@ -25,8 +25,6 @@ public sealed class MT4003InvalidOption() : MemTraceAnalyzer(Descriptors.MT4003I
                 Report(AnalysisOptions.Exceptions, value, $"'explicit' or 'all' {InConfigFile}");
             if (BuildProperties.InvalidPoolsValue(end.Options) is { } pools)
                 Report(BuildProperties.Pools, pools, $"'true' or 'false' {InConfigFile}");
-            if (BuildProperties.InvalidLevel(end.Options) is { } level)
-                Report("MemTraceAnalysisLevel", level, AnalysisLevel.ValidNames);
 
             // The compiler does not tell analyzers which configuration file a value comes from.
             void Report(string option, string value, string validValues) =>

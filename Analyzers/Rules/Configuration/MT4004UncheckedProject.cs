@@ -26,7 +26,7 @@ public sealed class MT4004UncheckedProject() : MemTraceAnalyzer(Descriptors.MT40
                     Report(end, severity, LacksCache);
             });
 
-        if (BuildProperties.LevelOf(options).WarnsOfLimits && HolderReporting.MayHaveHolders(context))
+        if (HolderReporting.MayHaveHolders(context))
             context.Start.RegisterCompilationEndAction(end =>
             {
                 if (context.Analysis.Holders(end.CancellationToken).Failure is { } failure)

@@ -13,15 +13,13 @@ namespace MemTrace.Analyzers.Rules.Driver;
 /// <param name="compilation">The project.</param>
 /// <param name="contracts">Its attributes and annotations.</param>
 /// <param name="annotations">What the annotations come from. Two analyses with equal sources may share work.</param>
-/// <param name="level">The default level if it is null.</param>
 internal sealed class ProjectAnalysis(
     Compilation compilation,
     MemoryContracts contracts,
-    IEnumerable<object>? annotations = null,
-    AnalysisLevel? level = null
+    IEnumerable<object>? annotations = null
 )
 {
-    private readonly Project _project = new(compilation, contracts, level ?? AnalysisLevel.Default);
+    private readonly Project _project = new(compilation, contracts);
     private readonly object[] _settings = [compilation.Options, .. compilation.References, .. annotations ?? []];
     private readonly object _gate = new();
     private readonly Dictionary<FlowOptions, MemberChecks> _checks = [];

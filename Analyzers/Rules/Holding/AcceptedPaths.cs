@@ -48,11 +48,7 @@ internal sealed class AcceptedPaths(LinkedProjects projects, PathMatch paths, Ac
         paths
             .FindingsIn(store.Files, cancellation)
             .Where(finding => finding.Kind == FindingKind.BorrowKept)
-            .Any(kept =>
-                paths.Stores.IsAbout(kept, store)
-                    ? IsSuppressed(kept) || IsAccepted(kept)
-                    : StoreMatch.SharesLocation(kept, store) && IsSuppressed(kept)
-            );
+            .Any(kept => paths.Stores.IsAbout(kept, store) && (IsSuppressed(kept) || IsAccepted(kept)));
 
     private bool IsSuppressed(Finding kept) =>
         acceptances.Cover(Descriptors.MT1007BorrowKept, kept.Location, part: null);

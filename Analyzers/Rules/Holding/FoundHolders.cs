@@ -38,16 +38,9 @@ internal sealed class FoundHolders
 
     public FlowGraph NewGraph(CancellationToken cancellation) => new(Projects, Bind, cancellation);
 
-    /// <inheritdoc cref="HolderDiagnostic.RuleFor"/>
-    public DiagnosticDescriptor RuleFor(Holder holder) => HolderDiagnostic.RuleFor(holder, Projects.Level);
-
     /// <summary>Whether the build of a referenced project has found the holder. Only a run with that build's view can tell.</summary>
     public bool IsFoundByReferencedBuild(Holder holder, HolderStore store, CancellationToken cancellation) =>
         Projects.BuildThatReads(store.Files) is { } build
         && _below.GetOrAdd(build.Projects[^1].Compilation, _ => new(build, Bind, _find, cancellation)) is var below
-        && below.Holders.Any(other => holder.IsSameAs(other) && SaysAsMuch(below.RuleFor(other), RuleFor(holder)));
-
-    /// <summary>The build of a referenced project has its own level, so it can show the same holder with another rule.</summary>
-    private static bool SaysAsMuch(DiagnosticDescriptor shown, DiagnosticDescriptor wanted) =>
-        shown == wanted || wanted == Descriptors.MT5001CouldNotBeChecked;
+        && below.Holders.Any(holder.IsSameAs);
 }

@@ -32,8 +32,8 @@ internal static class HolderReporting
 
     public static bool MayHaveHolders(RuleContext context) =>
         context.Contracts is not null
-        || BuildProperties.ChecksLibraryCaches(context.Start.Options)
-        || ReferenceFollowing.IsOn(context.Compilation, context.Start.Options);
+        || ReferenceFollowing.IsOn(context.Compilation, context.Start.Options)
+        || context.Analysis.MayUseLibraryCache;
 
     private static IEnumerable<Diagnostic?> InFile(
         SharedAnalysis analysis,

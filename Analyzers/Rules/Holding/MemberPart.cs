@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// such as <c>MT1010/await</c>. The compiler applies it to nothing, and <see cref="Acceptances"/> reads it.
 /// </remarks>
 /// <param name="Member">The documentation ID of the member or type.</param>
-/// <param name="Name"><c>await</c>, <c>task</c>, <c>return</c>, <c>lender</c>, <c>paths</c>, <c>store FIELD</c> or <c>#PARAMETER</c>.</param>
+/// <param name="Name"><c>await</c>, <c>task</c>, <c>buffer</c>, <c>return</c>, <c>lender</c>, <c>paths</c>, <c>store FIELD</c> or <c>#PARAMETER</c>.</param>
 internal sealed record MemberPart(string Member, string Name)
 {
     private const string MemberKey = "partOf";
@@ -30,6 +30,7 @@ internal sealed record MemberPart(string Member, string Name)
         {
             HolderKind.Field => OfField(symbol),
             HolderKind.Await => In(symbol, "await"),
+            HolderKind.Buffer => In(symbol, "buffer"),
             HolderKind.Task => In(symbol, "task"),
             _ => null,
         };

@@ -35,10 +35,16 @@ internal sealed class PathMatch(
             .StoresAt(leftover.Location)
             .Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided });
 
-    /// <summary>Whether the counter that is declared at a place covers an <c>await</c> or a task. It is then in use without a collection.</summary>
+    /// <summary>Whether the copy that an MT1008 is about goes into a local buffer which has its own warning.</summary>
+    public bool IsGathered(Finding copied) =>
+        Stores
+            .StoresAt(copied.Location)
+            .Any(match => match.Holder is { Kind: HolderKind.Buffer, State: HolderState.Uncounted });
+
+    /// <summary>Whether the counter that is declared at a place covers an <c>await</c>, a task or a local buffer. It is then in use without a collection.</summary>
     public bool CountsBytesInFlight(Location declaration) =>
         found
-            .Holders.Where(holder => holder.Kind is HolderKind.Await or HolderKind.Task)
+            .Holders.Where(holder => holder.Kind is HolderKind.Await or HolderKind.Task or HolderKind.Buffer)
             .SelectMany(holder => holder.Stores)
             .SelectMany(store => store.Verdict.Counter?.Locations ?? [])
             .Any(name => name.SourceTree == declaration.SourceTree && declaration.SourceSpan.Contains(name.SourceSpan));

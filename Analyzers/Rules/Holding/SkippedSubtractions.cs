@@ -34,7 +34,7 @@ internal static class SkippedSubtractions
     private static Diagnostic Create(HolderStore store, OpenCount count)
     {
         var skip = count.Skip!;
-        var cause = skip is AwaitExpressionSyntax ? "throws and the exception is caught" : "ends the call early";
+        var cause = skip is AwaitExpressionSyntax or CommonForEachStatementSyntax ? "throws" : "ends the call early";
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add(FindingProperties.Lender, MemberWords.Of(store.Source))
             .Add(FindingProperties.PathKinds, $"{PathStepKind.Report},{PathStepKind.Branch}")

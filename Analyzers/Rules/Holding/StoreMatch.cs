@@ -4,7 +4,6 @@ using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Rules.Holding;
 
@@ -21,6 +20,8 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
     public bool IsAbout(Finding finding, HolderStore store) =>
         finding.Kind switch
         {
+            // The paths show a local buffer that is returned or kept where it is filled.
+            FindingKind.BorrowKept when store.IsInLocalBuffer => IsAboutBytesIn(store.StatementsOfCopy, finding),
             FindingKind.BorrowKept => StoresOf(finding).Exists(match => ReferenceEquals(match.Store, store)),
 
             // The count of these bytes is missing or wrong, and its correction counts the store. It does not count a further copy.
@@ -63,19 +64,12 @@ internal sealed class StoreMatch(ImmutableArray<Holder> holders)
             .Where(match => match.Store.Verdict.State != HolderState.Minor && IsAbout(finding, match.Store));
 
     /// <summary>All stores whose bytes pass the statement at which an MT1007 says that they are kept.</summary>
-    public IEnumerable<(Holder Holder, HolderStore Store)> StoresThrough(Finding kept) => StoresAt(kept.Kept?.Location);
+    public IEnumerable<(Holder Holder, HolderStore Store)> StoresThrough(Finding kept) =>
+        StoresAt(kept.Kept?.Location).Where(match => !match.Store.IsInLocalBuffer);
 
     /// <summary>All stores whose bytes pass a statement.</summary>
     public IEnumerable<(Holder Holder, HolderStore Store)> StoresAt(Location? place) =>
         _byStatement[StatementAt(place)];
-
-    /// <summary>The paths show one MT1007 for a copy, however often its class keeps it. A suppression there is for each of those stores.</summary>
-    public static bool SharesLocation(Finding kept, HolderStore store) =>
-        kept is { Kind: FindingKind.BorrowKept, Kept: not null }
-        && StatementAt(kept.Location) is { } statement
-        && store.StatementsOfCopy.Contains(statement)
-        && statement.FirstAncestorOrSelf<TypeDeclarationSyntax>()
-            == store.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();
 
     /// <summary>A task that is stored has that field as its holder. One that is awaited later has that <c>await</c>.</summary>
     private static bool IsOfKind(HolderKind kept, Holder holder, HolderStore store) =>

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules.Holding;
 
@@ -11,13 +9,6 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006HeldAcrossSuspension, FindingKind.HeldAcrossSuspension)
 {
-    /// <summary>A compiler and <c>dotnet format</c> skip an analyzer that declares no warning, so the rule has both of its severities.</summary>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-        [Descriptors.MT1006HeldAcrossSuspension, Descriptors.AsWarning(Descriptors.MT1006HeldAcrossSuspension)];
-
-    private protected override DiagnosticSeverity SeverityIn(AnalyzerOptions options) =>
-        BuildProperties.LevelOf(options).WarnsOfLateCounts ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
-
     /// <summary>A watch or a gauge counts a queue whatever its elements owe.</summary>
     private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) =>
         finding.Kept is not null && analysis.Holders(cancellationToken).Paths.Refutes(finding) ? null : finding;
@@ -25,7 +16,6 @@ public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006He
     private protected override void Register(RuleContext context)
     {
         base.Register(context);
-        if (BuildProperties.LevelOf(context.Start.Options).WarnsOfLateCounts)
-            HolderReporting.Register(context, Descriptor);
+        HolderReporting.Register(context, Descriptor);
     }
 }

@@ -27,7 +27,7 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
     ) =>
         GeneratedCode.Contains(finding.Location, analysis.Compilation)
         || analysis.IsRefuted(finding, cancellationToken)
-        || (finding.IsOutOfBudget && BuildProperties.LevelOf(analysis.Options).WarnsOfBudgets)
+        || finding.IsOutOfBudget
             ? null
             : finding;
 

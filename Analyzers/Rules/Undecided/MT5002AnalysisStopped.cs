@@ -16,10 +16,8 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
 
     private protected override void Register(RuleContext context)
     {
-        var level = BuildProperties.LevelOf(context.Start.Options);
-        if (level.WarnsOfLimits)
-            HolderReporting.Register(context, Descriptor);
-        if (level.WarnsOfBudgets && context.Contracts is not null)
+        HolderReporting.Register(context, Descriptor);
+        if (context.Contracts is not null)
             context.Start.RegisterSemanticModelAction(file => ReportMembers(context.Analysis, file));
     }
 
@@ -27,7 +25,7 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
     private void ReportMembers(SharedAnalysis analysis, SemanticModelAnalysisContext file)
     {
         var (model, cancellation) = (file.SemanticModel, file.CancellationToken);
-        if (GeneratedCode.Is(model.SyntaxTree, model.Compilation))
+        if (!analysis.Checks(model.SyntaxTree, Descriptor.Id) || GeneratedCode.Is(model.SyntaxTree, model.Compilation))
             return;
 
         var options = AnalysisOptions.For(file.Options.AnalyzerConfigOptionsProvider, model.SyntaxTree);

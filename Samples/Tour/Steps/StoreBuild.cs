@@ -12,7 +12,7 @@ internal sealed record StoreBuild(DotNetResult Result, IReadOnlyList<SarifResult
         DotNetResult result = await workshop.RunInStoreAsync(
             $"Building the store ({mode})",
             store,
-            "build", "--nologo", $"-p:MemTraceAnalysisMode={mode}", "-p:MemTraceAnalysisLevel=latest", $"-p:ErrorLog={log}%2Cversion=2.1");
+            "build", "--nologo", $"-p:MemTraceAnalysisMode={mode}", $"-p:ErrorLog={log}%2Cversion=2.1");
         return File.Exists(log)
             ? new StoreBuild(result, SarifLog.Read(log))
             : throw new UnexpectedOutcomeException($"The build did not come as far as the compiler:\n{result.Output}");

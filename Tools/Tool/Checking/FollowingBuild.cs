@@ -43,7 +43,9 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
     public IEnumerable<Diagnostic> HoldersBeyond(IEnumerable<Diagnostic> shown)
     {
         var known = shown.Select(finding => (finding.Location, finding.Id)).ToHashSet();
-        var others = Holders.Holders.Where(holder => !known.Contains((holder.Location, Holders.RuleFor(holder).Id)));
+        var others = Holders.Holders.Where(holder =>
+            !known.Contains((holder.Location, HolderDiagnostic.RuleFor(holder).Id))
+        );
         var skipped = Holders
             .SkippedSubtractionsIn(_ => true, default)
             .Where(finding => !known.Contains((finding.Location, finding.Id)));

@@ -42,6 +42,7 @@ internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Ta
         {
             { SkipReason: { } reason } => $"skipped: {reason}",
             { Problems: [var problem, ..] } => $"{Status}: {problem.Summary}",
+            { Targets: [{ IsTest: true }, ..] } => "a test project, whose counts are not checked",
             { IsChecked: false } => "nothing is annotated",
             _ => "",
         };

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
@@ -13,9 +12,6 @@ internal sealed class SetupNotes(string solutionFolder)
     private readonly List<LoadedProject> _projects = [];
 
     public IReadOnlyList<LoadedProject> Targets => _projects;
-
-    private AnalysisLevel OldestLevel =>
-        AnalysisLevel.OldestOf(_projects.Select(project => BuildProperties.LevelOf(project.Options)));
 
     public void Add(LoadedProject project)
     {
@@ -38,13 +34,14 @@ internal sealed class SetupNotes(string solutionFolder)
             yield return note;
         foreach (var note in _projects.SelectMany(project => OverloadNotes.Of(project, solutionFolder)))
             yield return note;
+        foreach (
+            var note in scope is null ? [] : InitAdvice.AboutLibraries(ProjectCaches.UncheckedLibraryCaches(_projects))
+        )
+            yield return note;
         if (_overridden.Count > 0)
             yield return $"Checked although MemTraceAnalysisMode is None: {string.Join(", ", _overridden)}.";
         if (scope is not null && _lackingCache.Count > 0)
             yield return $"These projects set MemTraceRequiresCache and have no annotated cache, so the gate fails with MT4004: {string.Join(", ", _lackingCache)}.";
-
-        if (scope is not null && projects.Exists(project => project.IsChecked) && OldestLevel != AnalysisLevel.Latest)
-            yield return $"Checked at analysis level {OldestLevel.Name}. Level {AnalysisLevel.Latest.Name} has more checks: try it with -p MemTraceAnalysisLevel={AnalysisLevel.Latest.Name}.";
 
         if (!projects.Exists(project => project.IsChecked))
             yield return "Nothing was checked, because nothing is annotated. Use --pools to check pooled buffers.";
@@ -52,8 +49,7 @@ internal sealed class SetupNotes(string solutionFolder)
             yield return WithoutCache(scope);
         else
             yield break;
-        foreach (var note in InitAdvice.Candidates(new(_projects)))
-            yield return note;
+        yield return InitAdvice.Candidates(new(_projects));
     }
 
     private static string WithoutCache(CheckScope scope)

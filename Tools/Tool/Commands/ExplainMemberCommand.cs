@@ -12,19 +12,32 @@ internal sealed class ExplainMemberCommand : Command, IHasHelp
         Description = "A C# file, a project, a solution, or a folder that has one.",
         DefaultValueFactory = _ => ".",
     };
-    private readonly ExplainArguments _arguments = new();
+    private readonly Argument<string> _member = new("member") { Description = "Method, Type.Method or Type.Field." };
+    private readonly Option<bool> _brief = new("--brief")
+    {
+        Description = "Leave out the analyzer's internal steps.",
+        Arity = ArgumentArity.Zero,
+    };
+    private readonly Option<bool> _stats = new("--stats")
+    {
+        Description = "Also print how many steps the analysis took for each member.",
+        Arity = ArgumentArity.Zero,
+    };
 
     public ExplainMemberCommand(Terminal terminal)
-        : base("explain", $"{ExplainCommand.Description} Given a rule's id, it prints that rule's page.")
+        : base(
+            "explain",
+            "Explains why a method or a field has a finding, or why it has none. Given a rule's id, it prints that rule's page."
+        )
     {
         var settings = new SettingsOptions();
-        Array.ForEach<Argument>([_path, _arguments.Member], Add);
-        Array.ForEach<Option>([.. settings.All, _arguments.Brief, _arguments.Stats], Add);
+        Array.ForEach<Argument>([_path, _member], Add);
+        Array.ForEach<Option>([.. settings.All, _brief, _stats], Add);
         SetAction((parsed, _) => RunAsync(parsed));
 
         Task RunAsync(ParseResult parsed)
         {
-            if (parsed.GetRequiredValue(_arguments.Member) is var name && RulePages.IsId(name))
+            if (parsed.GetRequiredValue(_member) is var name && RulePages.IsId(name))
             {
                 terminal.Output.Write(RulePages.Of(name));
                 return Task.CompletedTask;
@@ -34,7 +47,7 @@ internal sealed class ExplainMemberCommand : Command, IHasHelp
                 parsed.GetRequiredValue(_path),
                 settings.Read(parsed),
                 new() { OnStep = terminal.ShowProgress, OnEnd = terminal.HideProgress },
-                _arguments.Read(parsed),
+                new(name, parsed.GetValue(_brief), parsed.GetValue(_stats)),
                 terminal.Output
             );
         }
@@ -58,7 +71,7 @@ internal sealed class ExplainMemberCommand : Command, IHasHelp
             return args;
         var parsed = Parse(rest);
         var hasOnlyMember =
-            parsed.GetResult(_arguments.Member) is not { Tokens: [_] }
+            parsed.GetResult(_member) is not { Tokens: [_] }
             && parsed.GetResult(_path) is { Tokens: [var only] }
             && !Path.Exists(only.Value);
         return hasOnlyMember ? [Name, ".", .. rest] : args;

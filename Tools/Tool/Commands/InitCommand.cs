@@ -105,7 +105,7 @@ internal sealed class InitCommand : Command, IHasHelp
             plan.Write();
         Print([
             .. InitAdvice.Changes(plan, folder, isDryRun),
-            .. InitAdvice.AboutLibraries(plan.LibraryCaches),
+            .. InitAdvice.AboutLibraries(plan.UncheckedLibraryCaches),
             .. compiled.Notes,
             .. IgnoredInput.TestProjects(compiled.Targets),
             .. InitAdvice.NextCommands(plan, _load.Repeat(parsed), isDryRun),
@@ -138,7 +138,7 @@ internal sealed class InitCommand : Command, IHasHelp
             : InstallAdvice.NextCommands(_load.Repeat(parsed));
         Print([
             .. InitAdvice.Changes(plan, folder, isDryRun),
-            .. InitAdvice.AboutLibraries(install.TurnsOnLibraryCaches ? [] : plan.LibraryCaches),
+            .. InitAdvice.AboutLibraries(plan.UncheckedLibraryCaches),
             .. compiled.Notes,
             .. IgnoredInput.TestProjects(compiled.Targets),
             .. InstallAdvice.Changes(install, folder, isDryRun),

@@ -2,8 +2,6 @@ using System.Collections.Immutable;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Driver;
-using MemTrace.Analyzers.Rules.Reporting;
-using MemTrace.Analyzers.Rules.Undecided;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -27,14 +25,6 @@ internal static class AnalyzerRules
     public static ImmutableArray<DiagnosticAnalyzer> Analyzers { get; } = [.. s_all];
 
     public static DiagnosticDescriptor Undecided => Descriptors.MT5001CouldNotBeChecked;
-
-    /// <summary>The rules about attributes, annotation files and options. They follow no copy.</summary>
-    public static ImmutableArray<DiagnosticAnalyzer> SetupRules { get; } =
-    [
-        .. s_all.Where(rule =>
-            rule is not (FlowRule or MT1010UncountedHolder or MT1011UncountedCollection or MT5002AnalysisStopped)
-        ),
-    ];
 
     /// <summary>All rules, for one run that reports the findings of this analysis.</summary>
     public static ImmutableArray<DiagnosticAnalyzer> Reading(SharedAnalysis analysis) =>

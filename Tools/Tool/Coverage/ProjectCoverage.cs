@@ -10,12 +10,7 @@ namespace MemTrace.Tool.Coverage;
 /// <summary>The verdicts of one project. No severity or suppression changes them.</summary>
 /// <param name="Copies">The places that acquire a copy.</param>
 /// <param name="Counters">The fields and properties with <c>[CountsMemory]</c>.</param>
-/// <param name="OtherFindings">The findings of a build that are the reason for no verdict, such as a borrow that is kept.</param>
-internal sealed record ProjectCoverage(
-    IReadOnlyList<Place> Copies,
-    IReadOnlyList<Place> Counters,
-    IReadOnlyList<Diagnostic> OtherFindings
-)
+internal sealed record ProjectCoverage(IReadOnlyList<Place> Copies, IReadOnlyList<Place> Counters)
 {
     /// <summary>Null if nothing is annotated, so that nothing can be checked.</summary>
     /// <param name="compilation">The project.</param>
@@ -55,13 +50,8 @@ internal sealed record ProjectCoverage(
             counters.Add(group, project.Context(default));
         }
 
-        var (copyPlaces, counterPlaces) = (copies.Places(), counters.Places(shown));
-        var placed = copyPlaces.Concat(counterPlaces).SelectMany(place => place.Reasons).Select(IdentityOf);
-        var others = shown.ExceptBy(placed, IdentityOf).Where(finding => skipped.ReasonAt(finding.Location) is null);
-        return new(copyPlaces, counterPlaces, [.. others]);
+        return new(copies.Places(), counters.Places(shown));
     }
-
-    private static (string, Location) IdentityOf(Diagnostic finding) => (finding.Id, finding.Location);
 
     /// <summary>Each group, with the files that a build checks in it.</summary>
     /// <remarks>Top-level statements are in the group of a <c>partial class Program</c> in another file, but have a group of their own.</remarks>

@@ -12,29 +12,11 @@ internal static class CacheSearch
     private const int MaxImplementations = 4;
 
     /// <summary>Each proposal once, the sure ones first.</summary>
-    /// <param name="code">The solution.</param>
-    /// <param name="hasOlderGate">The lines that only a limit justifies are then comments, so that an upgrade fails no build.</param>
-    public static List<Proposal> Run(SolutionCode code, bool hasOlderGate)
-    {
-        var all = Find(code, trustsLimits: true);
-        if (!hasOlderGate)
-            return all;
-
-        const string Doubt = "It may add warnings. Enable it, and run 'memtrace check --write-baseline'.";
-        var comments = all.Select(proposal => proposal with { Doubt = proposal.Doubt ?? Doubt });
-        return
-        [
-            .. Find(code, trustsLimits: false).Where(proposal => proposal.IsSure).Concat(comments).DistinctBy(KeyOf),
-        ];
-    }
-
-    private static (MemoryAttributeKind, ISymbol) KeyOf(Proposal proposal) => (proposal.Kind, proposal.Target);
-
-    private static List<Proposal> Find(SolutionCode code, bool trustsLimits)
+    public static List<Proposal> Run(SolutionCode code)
     {
         var payloads = new Payloads(code);
-        var counters = new CounterFinder(code, payloads, trustsLimits).Find().ToList();
-        var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure), trustsLimits);
+        var counters = new CounterFinder(code, payloads).Find().ToList();
+        var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure));
         var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
         var sure = lenders.FindAll(lender => lender.IsSure);
         return
@@ -47,7 +29,7 @@ internal static class CacheSearch
                 .Select(proposal => AtBaseMember(proposal, code))
                 .Where(proposal => code.ProjectOf(proposal.Member) is not null)
                 .OrderBy(proposal => !proposal.IsSure)
-                .DistinctBy(KeyOf),
+                .DistinctBy(proposal => (proposal.Kind, proposal.Target)),
         ];
     }
 

@@ -29,8 +29,7 @@ internal sealed record CacheSign(SignStrength Strength, string Text)
 }
 
 /// <summary>Tells a cache from any other class with a collection: by a name, by eviction, by loading on a miss, or by a counter.</summary>
-/// <remarks>Without <c>trustsLimits</c>, no <see cref="LimitOf">limit</see> is found.</remarks>
-internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> counters, bool trustsLimits)
+internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> counters)
 {
     /// <summary>A collection with more serves the whole program. Its line would make each of those tables a cache.</summary>
     private const int MaxInstantiations = 4;
@@ -77,7 +76,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> count
     public string? LimitOf(INamedTypeSymbol type, ISymbol field)
     {
         var sign = OfClass(type);
-        if (!trustsLimits || (sign?.Strength != SignStrength.Strong && OfField(field) is null))
+        if (sign?.Strength != SignStrength.Strong && OfField(field) is null)
             return null;
         return sign is { IsBounded: true } ? sign.Text
             : _limited.GetOrCompute(type, _ => new EntryLimits(code).In(type)) is { } limited

@@ -17,8 +17,8 @@ internal sealed record Counter(Proposal Proposal, bool CountsEntries)
 }
 
 /// <summary>Finds the numbers that rise by sizes, and fall by them or are reset with their collection. One that only rises is a statistic.</summary>
-/// <remarks>With <c>trustsLimits</c>, a cache that counts may keep its payload at any depth.</remarks>
-internal sealed class CounterFinder(SolutionCode code, Payloads payloads, bool trustsLimits)
+/// <remarks>A cache that counts may keep its payload at any depth.</remarks>
+internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
 {
     public IEnumerable<Counter> Find()
     {
@@ -126,7 +126,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads, bool t
         return elements.Select(PayloadOf).DefaultIfEmpty().Max();
 
         Payload PayloadOf(ITypeSymbol element) =>
-            payloads.In(element) is var payload && payload == Payload.None && trustsLimits && payloads.HasAny(element)
+            payloads.In(element) is var payload && payload == Payload.None && payloads.HasAny(element)
                 ? Payload.Possible
                 : payload;
     }

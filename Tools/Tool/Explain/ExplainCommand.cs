@@ -6,23 +6,7 @@ namespace MemTrace.Tool.Explain;
 /// <summary>Explains each member that has the given name, in one file, a project or a solution.</summary>
 internal static class ExplainCommand
 {
-    public const string Description = "Explains why a method or a field has a finding, or why it has none.";
     private const int MaxSuggestions = 20;
-
-    /// <summary>Returns 0 if the method was explained, whatever its verdicts are, and 1 for bad input.</summary>
-    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
-    {
-        var arguments = new ExplainArguments();
-        var usage =
-            "dotnet run --project Tools/Explain -c Release -- <file|project|solution|folder> <Method|Type.Method> [--brief] [--stats]";
-        return new ToolCommand(Description, usage)
-        {
-            Arguments = [arguments.Member],
-            Options = [arguments.Brief, arguments.Stats],
-        }.RunAsync(args, output, error, (path, settings, parsed) =>
-            ExplainAsync(path, settings, new(), arguments.Read(parsed), output)
-        );
-    }
 
     /// <exception cref="BadInputException">A project does not load, or there is no such member.</exception>
     public static async Task ExplainAsync(
@@ -109,3 +93,6 @@ internal static class ExplainCommand
         return similar.Count == 0 ? "" : $" Similar methods: {string.Join(", ", similar)}.";
     }
 }
+
+/// <summary>Which member to explain, and how fully.</summary>
+internal sealed record ExplainRequest(string Member, bool IsBrief, bool ShowsCost);

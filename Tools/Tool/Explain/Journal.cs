@@ -145,7 +145,7 @@ internal sealed class Journal : Check
             );
     }
 
-    public override void OnUnguardedWait(PathRun path) => Add(path, "", isUnguardedWait: true);
+    public override void OnUnguardedWait(PathRun path, Thrown exception) => Add(path, "", isUnguardedWait: true);
 
     public override void OnJoin(PathRun path)
     {

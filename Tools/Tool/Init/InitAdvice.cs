@@ -11,11 +11,12 @@ internal static class InitAdvice
         $"To check a cache, name the member that returns its bytes in {FileAddition.FileName} beside the project, "
         + "with a line such as 'LendsMemory(GrowingOnly = true) ; Shop.PageCache.Get'.";
 
-    private const string Gate = "dotnet build -p:MemTraceAnalysisMode=Enforce -p:MemTraceFollowReferences=true";
+    public const string Gate = "dotnet build -p:MemTraceAnalysisMode=Enforce";
+
     private const int MaxCandidates = 5;
 
     /// <summary>For a check that has found no annotation.</summary>
-    public static IEnumerable<string> Candidates(InitPlan plan)
+    public static string Candidates(InitPlan plan)
     {
         var names = plan
             .Proposals.Where(proposal => proposal.Kind is MemoryAttributeKind.Lends or MemoryAttributeKind.Counts)
@@ -24,20 +25,18 @@ internal static class InitAdvice
             .Distinct()
             .ToList();
         var more = names.Count > MaxCandidates ? $" and {names.Count - MaxCandidates} more" : "";
-        var advice =
-            names.Count > 0
+        return names.Count > 0
                 ? $"These look like caches or byte counters: {string.Join(", ", names.Take(MaxCandidates))}{more}. Run 'memtrace init' to annotate them."
             : plan.HasEarlierLines
                 ? $"The lines in {FileAddition.FileName} are comments, or no project reads them. Enable the lines for your caches."
             : $"'memtrace init' finds no cache class here. {HowToAnnotate}";
-        return AboutLibraries(plan.LibraryCaches).Prepend(advice);
     }
 
     public static IEnumerable<string> AboutLibraries(IReadOnlyList<string> caches) =>
         caches.Count > 0
             ?
             [
-                $"The code uses {string.Join(", ", caches)}. To follow those bytes, add --library-caches, or set the MSBuild property MemTraceLibraryCaches to true.",
+                $"The code uses {string.Join(", ", caches)}. Those bytes are not followed, because MemTraceLibraryCaches is false. Remove that MSBuild property.",
             ]
             : [];
 
@@ -57,29 +56,19 @@ internal static class InitAdvice
     public static IEnumerable<string> NextCommands(InitPlan plan, IEnumerable<string> load, bool isDryRun)
     {
         var code = Arguments(load);
-        var arguments = plan.LibraryCaches.Count > 0 ? $"{code} --library-caches" : code;
-        var hasCacheToCheck = plan.HasActiveLines || plan.LibraryCaches.Count > 0;
-        List<(string Command, string Purpose)> steps = hasCacheToCheck
+        List<(string Command, string Purpose)> steps = plan.HasCacheToCheck
             ?
             [
-                ($"map{arguments}", "See where the cached bytes end up."),
-                ($"fix{arguments}", "Count them. First add the package MemTrace with 'memtrace init --install'."),
-                ($"check{arguments} --write-baseline", "Accept the other warnings for now."),
+                ($"map{code}", "See where the cached bytes end up."),
+                ($"fix{code}", "Count them. First add the package MemTrace with 'memtrace init --install'."),
+                ($"check{code} --write-baseline", "Accept the other warnings for now."),
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
         if (isDryRun && plan.Additions.Count > 0)
             steps.Insert(0, ($"init{code}{(plan.IsExact ? " --exact" : "")}", "Write these lines."));
         var lines = Steps(steps);
-        if (hasCacheToCheck)
-        {
-            var libraries = plan.LibraryCaches.Count > 0 ? " -p:MemTraceLibraryCaches=true" : "";
-            lines.AddRange(
-                "",
-                "With the package, this build of your solution fails on each new warning:",
-                $"  {Gate}{libraries}"
-            );
-        }
-
+        if (plan.HasCacheToCheck)
+            lines.AddRange("", "With the package, this build of your solution fails on each new warning:", $"  {Gate}");
         return lines;
     }
 

@@ -15,7 +15,7 @@ internal sealed class InitPlan
         IsExact = isExact;
         var code = new SolutionCode(targets);
         var decided = new DecidedMembers(targets.DistinctBy(project => project.Path));
-        var found = CacheSearch.Run(code, targets.Any(HasOlderGate));
+        var found = CacheSearch.Run(code);
         Additions =
         [
             .. found
@@ -33,8 +33,11 @@ internal sealed class InitPlan
         ];
         var isAnnotated = targets.Any(project => project.HasOwnAnnotations());
         HasEarlierLines = isAnnotated || found.Exists(decided.Contains);
-        HasActiveLines = isAnnotated || Proposals.Any(proposal => proposal.IsSure);
-        LibraryCaches = LibraryCacheFinder.Unchecked(code);
+        HasCacheToCheck =
+            isAnnotated
+            || Proposals.Any(proposal => proposal.IsSure)
+            || targets.Any(project => project.LibrarySources().Any());
+        UncheckedLibraryCaches = ProjectCaches.UncheckedLibraryCaches(targets);
 
         FileAddition AdditionTo(LoadedProject project, IEnumerable<Proposal> proposals)
         {
@@ -60,11 +63,11 @@ internal sealed class InitPlan
 
     public bool HasEarlierLines { get; }
 
-    /// <summary>Whether anything is annotated after <see cref="Write"/>.</summary>
-    public bool HasActiveLines { get; }
+    /// <summary>Whether anything is annotated after <see cref="Write"/>, or a library cache is followed.</summary>
+    public bool HasCacheToCheck { get; }
 
-    /// <summary>The library caches in use that no setting covers yet.</summary>
-    public IReadOnlyList<string> LibraryCaches { get; }
+    /// <inheritdoc cref="ProjectCaches.UncheckedLibraryCaches"/>
+    public IReadOnlyList<string> UncheckedLibraryCaches { get; }
 
     /// <exception cref="BadInputException">A file cannot be opened. No file is changed then.</exception>
     public void Write()
@@ -86,8 +89,4 @@ internal sealed class InitPlan
             Options = AddedSettings.AddFile(project.Options, path, string.Join('\n', added.Content)),
         };
     }
-
-    private static bool HasOlderGate(LoadedProject project) =>
-        ProjectSettings.HasPackage(project.Options) == true
-        && !BuildProperties.LevelOf(project.Options).AnnotatesLimitedCaches;
 }

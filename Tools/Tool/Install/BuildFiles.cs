@@ -1,10 +1,9 @@
 using System.Xml.Linq;
-using MemTrace.Analyzers.Common;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Install;
 
-/// <summary>The edits to MSBuild files. One file in the root has the packages and the settings, and each project imports it.</summary>
+/// <summary>The edits to MSBuild files. One file in the root has the packages, and each project imports it.</summary>
 internal sealed class BuildFiles(InstallLayout layout)
 {
     public const string PackagesFile = "MemTrace.Packages.targets";
@@ -16,28 +15,18 @@ internal sealed class BuildFiles(InstallLayout layout)
     public IEnumerable<FileChange> Changes => _files.Values.Select(file => file.Change);
 
     /// <summary>Writes the file with the packages. One that exists only gets the tool's version.</summary>
-    /// <returns>Whether it is new.</returns>
-    public bool AddPackages(bool checksLibraryCaches)
+    public void AddPackages()
     {
+        const string Property = "MemTracePackageVersion";
         var path = Path.Combine(layout.Root, PackagesFile);
-        var (file, isNew) = (Open(path, Template()), !File.Exists(path));
-        Set("MemTracePackageVersion", ToolPackages.Version);
-        if (isNew)
-        {
-            Set("MemTraceAnalysisLevel", AnalysisLevel.Latest.Name);
-            Set("MemTraceLibraryCaches", checksLibraryCaches ? "true" : "false");
-        }
-
-        return isNew;
-
-        void Set(string property, string value) =>
-            file.SetValue(
-                file.Elements(property).FirstOrDefault(element => !element.IsEmpty)
-                    ?? throw new BadInputException(
-                        $"'{path}' does not set {property}. Delete the file, and run the command again."
-                    ),
-                value
-            );
+        var file = Open(path, Template());
+        file.SetValue(
+            file.Elements(Property).FirstOrDefault(element => !element.IsEmpty)
+                ?? throw new BadInputException(
+                    $"'{path}' does not set {Property}. Delete the file, and run the command again."
+                ),
+            ToolPackages.Version
+        );
     }
 
     /// <summary>MSBuild reads only the nearest <c>Directory.Build.targets</c>, so that one gets the import.</summary>

@@ -7,8 +7,6 @@ namespace MemTrace.Tool.Install;
 /// <summary>Tells the user what an installation has changed, and what to do next.</summary>
 internal static class InstallAdvice
 {
-    private const string Gate = "dotnet build -p:MemTraceAnalysisMode=Enforce";
-
     public static IEnumerable<string> Changes(InstallPlan plan, string folder, bool isDryRun)
     {
         var packages = $"MemTrace {ToolPackages.Version}";
@@ -19,16 +17,12 @@ internal static class InstallAdvice
             $"  {change.PathFrom(folder)}{(change.Original is null ? " (new)" : "")}"
         );
         var diffs = isDryRun ? string.Concat(plan.Changes.Select(change => change.DiffFrom(folder))) : "";
-        string[] libraries = plan.TurnsOnLibraryCaches
-            ? [$"{BuildFiles.PackagesFile} turns on MemTraceLibraryCaches, because the code uses such a cache."]
-            : [];
         return
         [
             "",
             .. diffs.ReplaceLineEndings("\n").Split('\n', StringSplitOptions.RemoveEmptyEntries),
             $"{(isDryRun ? "Would install" : "Installed")} {packages} with these files:",
             .. files,
-            .. libraries,
         ];
     }
 
@@ -44,7 +38,7 @@ internal static class InstallAdvice
             ]),
             "",
             "Then commit all new and changed files. This build of your solution fails on each new warning:",
-            $"  {Gate}",
+            $"  {InitAdvice.Gate}",
             "",
             "The guide has two more steps: Recount in a test, and WatchesServices or WatchAll for the total by field.",
         ];

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Contracts.Gate;
-using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
@@ -27,8 +26,7 @@ internal sealed class InstallPlan
             );
 
         var build = new BuildFiles(layout);
-        var usesLibraryCaches = lines.LibraryCaches.Count > 0;
-        TurnsOnLibraryCaches = build.AddPackages(usesLibraryCaches) && usesLibraryCaches;
+        build.AddPackages();
         var frameworks = targets.Select(lines.ApplyTo).ToLookup(target => target.Path);
         foreach (var project in layout.Projects.Where(InputFile.IsProject))
             build.AddImport(
@@ -38,15 +36,11 @@ internal sealed class InstallPlan
         foreach (var project in frameworks.Where(project => project.All(NeedsRequirement)))
             build.RequireCache(project.Key);
 
-        HasCache =
-            TurnsOnLibraryCaches
-            || frameworks.SelectMany(project => project).Any(target => !IsTest(target) && SeesCache(target));
+        HasCache = frameworks.SelectMany(project => project).Any(target => !target.IsTest && SeesCache(target));
         Changes = [.. build.Changes.Where(change => change.HasEffect), .. feed?.AsSourceOf(layout) ?? []];
     }
 
     public List<FileChange> Changes { get; }
-
-    public bool TurnsOnLibraryCaches { get; }
 
     /// <summary>Whether the gate has a cache to check afterwards.</summary>
     public bool HasCache { get; }
@@ -73,9 +67,6 @@ internal sealed class InstallPlan
     private static bool IsOfClone(string project) =>
         Path.GetFileNameWithoutExtension(project) is ToolPackages.Runtime or ToolPackages.Analyzers;
 
-    private static bool IsTest(LoadedProject target) =>
-        UnlinkedProject.Analyzed(target.Compilation, target.Options).IsTest;
-
     private static bool SeesCache(LoadedProject target) => target.Sources().Any() || AwaitsEntryCache(target);
 
     /// <summary>Code that uses <see cref="EntryCache"/> does not compile until it has the package.</summary>
@@ -91,6 +82,6 @@ internal sealed class InstallPlan
     /// <summary>A value that the user has set stays, also <c>false</c>.</summary>
     private static bool NeedsRequirement(LoadedProject target) =>
         ProjectSettings.RequiresCache(target.Options) is null
-        && !IsTest(target)
+        && !target.IsTest
         && OwnCache.Exists(target.Compilation, target.Options, default);
 }

@@ -11,8 +11,7 @@ namespace MemTrace.Tool.Map;
 /// <summary>Adds the minor holders to those of a check.</summary>
 /// <remarks>
 /// Minor flows share the limits of the analysis, so a run that follows them ends other flows at other places. It must not decide
-/// what is uncounted or undecided, or the map would disagree with the check. The one exception is a holder in which bytes wait before
-/// their count. An old level has no finding for it, but it is not counted.
+/// what is uncounted or undecided, or the map would disagree with the check.
 /// </remarks>
 internal static class AllHolders
 {
@@ -22,19 +21,12 @@ internal static class AllHolders
     {
         ImmutableArray<Holder> withMinor = [];
         failure = found.Failure
-            ?? Failures.Catch(() =>
-                withMinor = HolderAnalysis.Run(found.NewGraph(default), listsMinor: true, listsLate: true)
-            );
-        var late = withMinor.Where(holder => holder.IsLate).ToLookup(PlaceOf);
+            ?? Failures.Catch(() => withMinor = HolderAnalysis.Run(found.NewGraph(default), listsMinor: true));
         var known = found.Holders.Select(PlaceOf).ToHashSet();
         return
         [
-            .. found.Holders.Select(holder =>
-                holder.State < HolderState.Undecided ? late[PlaceOf(holder)].FirstOrDefault(holder) : holder
-            ),
-            .. withMinor.Where(holder =>
-                holder is { State: <= HolderState.Counted } or { IsLate: true } && !known.Contains(PlaceOf(holder))
-            ),
+            .. found.Holders,
+            .. withMinor.Where(holder => holder.State <= HolderState.Counted && !known.Contains(PlaceOf(holder))),
         ];
     }
 

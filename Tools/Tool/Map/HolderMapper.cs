@@ -28,6 +28,7 @@ internal sealed class HolderMapper(HolderFindings findings)
             HolderKind.Field => "",
             HolderKind.Task => "task of ",
             HolderKind.Await => "await in ",
+            HolderKind.Buffer => "buffer of ",
             HolderKind.Reply => "reply of ",
             _ => "code behind ",
         } + MemberWords.Of(holder.Symbol);

@@ -134,8 +134,7 @@ internal static class MapBuilder
                 [.. described.OrderBy(one => (one.IsInTest, one.Holder.State.Rank)).Select(one => one.Holder)]
             );
 
-        bool IsInTest(Location place) =>
-            linked.Projects.Any(project => project.IsTest && project.Compilation.ContainsSyntaxTree(place.SourceTree!));
+        bool IsInTest(Location place) => linked.ProjectOf(place.SourceTree!) is { IsTest: true };
     }
 
     /// <summary>These are shown even without a holder. An implementation is shown as its annotated interface.</summary>

@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Tool.Discovery;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
@@ -19,25 +18,20 @@ internal sealed record MapInput(
 {
     public static MapInput Of(IReadOnlyList<LoadedProject> projects)
     {
-        var wrongLines = projects.SelectMany(WrongLines).Distinct();
+        List<string> notes =
+        [
+            .. projects.SelectMany(WrongLines).Distinct(),
+            .. InitAdvice.AboutLibraries(ProjectCaches.UncheckedLibraryCaches(projects)),
+        ];
         if (projects.Any(project => project.HasOwnAnnotations()))
-            return new(
-                projects,
-                [.. wrongLines, .. InitAdvice.AboutLibraries(LibraryCacheFinder.Unchecked(new(projects)))],
-                []
-            );
+            return new(projects, notes, []);
 
         var plan = new InitPlan(projects);
-        var libraries = new AddedSettings(checksPools: false, [], checksLibraryCaches: true);
         var (sure, unsure) = (plan.Proposals.Count(line => line.IsSure), plan.Proposals.Count(line => !line.IsSure));
         var note =
             $"Nothing is annotated, so this map uses the library caches and the {Words.Count(sure, "line")} that 'memtrace init' would write."
             + (unsure > 0 ? $" That command also lists {Words.Count(unsure, "unsure line")}." : "");
-        return new(
-            [.. projects.Select(project => plan.ApplyTo(project with { Options = libraries.AddTo(project.Options) }))],
-            [.. wrongLines],
-            [note]
-        );
+        return new([.. projects.Select(plan.ApplyTo)], notes, [note]);
     }
 
     /// <summary>A mistyped line would leave its cache off the map in silence.</summary>

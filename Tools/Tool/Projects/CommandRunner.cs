@@ -6,8 +6,7 @@ namespace MemTrace.Tool.Projects;
 
 /// <summary>Runs a command line, and shows bad input as a message without a stack trace.</summary>
 /// <param name="usage">The line before the errors of a command line that cannot be parsed. A subcommand gets its own.</param>
-/// <param name="badInputExitCode">The exit code for those, and for a <see cref="BadInputException"/>.</param>
-internal sealed class CommandRunner(string usage, int badInputExitCode)
+internal sealed class CommandRunner(string usage)
 {
     public async Task<int> RunAsync(Command command, string[] args, TextWriter output, TextWriter error)
     {
@@ -38,7 +37,7 @@ internal sealed class CommandRunner(string usage, int badInputExitCode)
         catch (BadInputException failure)
         {
             error.WriteLine(failure.Message);
-            return badInputExitCode;
+            return ExitCode.NotChecked;
         }
     }
 

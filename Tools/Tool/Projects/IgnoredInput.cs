@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Holders.Projects;
 
 namespace MemTrace.Tool.Projects;
 
@@ -39,11 +38,11 @@ internal static class IgnoredInput
     {
         var names = projects
             .DistinctBy(project => project.Path)
-            .Where(project => UnlinkedProject.Analyzed(project.Compilation, project.Options).IsTest)
+            .Where(project => project.IsTest)
             .Select(NameOf)
             .ToList();
         if (names.Count > 0)
-            yield return $"Taken for tests, and not searched for caches, collections or implementations: {string.Join(", ", names)}. "
+            yield return $"Taken for tests, so neither checked nor searched for caches: {string.Join(", ", names)}. "
                 + "To include a project, set <IsTestProject>false</IsTestProject> in it.";
     }
 

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -17,6 +18,8 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
 
     /// <summary>The warnings and errors of MSBuild. They may explain compiler errors.</summary>
     public IReadOnlyList<string> BuildMessages { get; init; } = [];
+
+    public bool IsTest => TestProjects.IsTest(Compilation, Options);
 
     /// <summary>The analysis of the project alone, which all parts of a command share.</summary>
     public SharedAnalysis Analysis => SharedAnalysis.OfSnapshot(Compilation, Options);

@@ -59,32 +59,40 @@ internal static class ProjectCaches
             && (OwnCache.Tracks(contract) || (OwnCache.Lends(contract) && contracts.IsOfCache(member)));
     }
 
-    /// <summary>The sources of the library caches that it uses. Empty without <c>MemTraceLibraryCaches</c>.</summary>
+    /// <summary>The sources of the library caches that it uses. Empty if <c>MemTraceLibraryCaches</c> is false.</summary>
     public static IEnumerable<ISymbol> LibrarySources(this LoadedProject project) =>
         BuildProperties.ChecksLibraryCaches(project.Options)
-            ? LibraryCachesIn(project.Compilation, project.Compilation.SyntaxTrees)
-                .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default)
+            ? LibraryCachesIn(project.Compilation)
                 .SelectMany(cache => cache.GetMembers().OfType<IMethodSymbol>().Where(LibraryCaches.Retrieves))
             : [];
 
-    /// <summary>The types of cache libraries that these files name, once for each mention.</summary>
-    public static IEnumerable<INamedTypeSymbol> LibraryCachesIn(Compilation project, IEnumerable<SyntaxTree> files) =>
-        Mentions(LibraryCaches.SourcesIn(project).Select(source => source.ContainingType), project, files);
+    /// <summary>The names of the library caches that are in use where <c>MemTraceLibraryCaches</c> is false.</summary>
+    public static List<string> UncheckedLibraryCaches(IEnumerable<LoadedProject> projects) =>
+        [
+            .. projects
+                .Where(project => !BuildProperties.ChecksLibraryCaches(project.Options) && !project.IsTest)
+                .SelectMany(project => LibraryCachesIn(project.Compilation))
+                .Select(cache => cache.Name)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
+
+    private static IEnumerable<INamedTypeSymbol> LibraryCachesIn(Compilation project) =>
+        CacheLibraries.MayBeUsedIn(project)
+            ? Mentions(LibraryCaches.SourcesIn(project).Select(source => source.ContainingType), project)
+                .Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default)
+            : [];
 
     private static bool UsesEntryCache(Compilation project)
     {
         var types = s_entryCacheTypes.Select(type => project.GetTypeByMetadataName(type.FullName!));
-        return Mentions(types.OfType<INamedTypeSymbol>(), project, project.SyntaxTrees).Any();
+        return Mentions(types.OfType<INamedTypeSymbol>(), project).Any();
     }
 
-    private static IEnumerable<INamedTypeSymbol> Mentions(
-        IEnumerable<INamedTypeSymbol> types,
-        Compilation project,
-        IEnumerable<SyntaxTree> files
-    )
+    private static IEnumerable<INamedTypeSymbol> Mentions(IEnumerable<INamedTypeSymbol> types, Compilation project)
     {
         var byName = types.Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default).ToLookup(type => type.Name);
-        return from file in byName.Count > 0 ? files : []
+        return from file in byName.Count > 0 ? project.SyntaxTrees : []
             let model = project.GetSemanticModel(file)
             from name in file.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>()
             from type in byName[name.Identifier.ValueText]

@@ -15,7 +15,7 @@ internal sealed class SettingsOptions
     public Option<bool> LibraryCaches { get; } =
         new("--library-caches")
         {
-            Description = "Follow bytes from IMemoryCache and other library caches, as MemTraceLibraryCaches does.",
+            Description = "Follow bytes from library caches, also where MemTraceLibraryCaches is false.",
             Arity = ArgumentArity.Zero,
         };
 

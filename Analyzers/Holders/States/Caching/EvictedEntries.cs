@@ -107,8 +107,10 @@ internal sealed class EvictedEntries(
     private static bool IsOfEntry(ElementRemoval removal, Chain chain)
     {
         var (code, control) = (removal.Function.Code, removal.Function.Control);
-        var links = chain.Links.Where(link => link.Function == removal.Function).ToList();
-        var reads = links.TakeWhile(link => link.Step.Payload.Write is null).ToList();
+        var reads = LinksOfLastEntry(chain)
+            .Where(link => link.Function == removal.Function)
+            .TakeWhile(link => link.Step.Payload.Write is null)
+            .ToList();
 
         // _pages.Remove(id, out var page) gives the entry that it removes.
         if (reads.Exists(link => link.Syntax == removal.Syntax && link.Role != LinkRole.Call))
@@ -137,13 +139,28 @@ internal sealed class EvictedEntries(
                 .Any(other => code.AreAlike(key, other));
     }
 
+    /// <summary><c>victim.Previous.Next = victim.Next</c> stores a neighbor, so the steps before the last such read are about another entry.</summary>
+    private static IEnumerable<Link> LinksOfLastEntry(Chain chain) =>
+        chain.Links.LastOrDefault(GoesToNeighbor) is { } last
+            ? chain.Links.SkipWhile(link => link != last)
+            : chain.Links;
+
+    private static bool GoesToNeighbor(Link link) =>
+        link.Step.Payload.Write is null && LeadsToOtherEntry(link.Step.Edge);
+
     /// <summary>A flow can start at a collection inside an entry, as at <c>node.Value.Rows</c>. Then <c>node</c> stands for that entry too.</summary>
     private static IEnumerable<Node> OwnersOf(Node start, AccessSlot storage) =>
         Graphs.Closure([start], part =>
             from edge in part.In
-            where (edge.IsAlias || edge.Kind == EdgeKind.Load) && !edge.From.Shape.MayBe(storage.Field!.ContainingType)
+            where (edge.IsAlias || edge.Kind == EdgeKind.Load) && !LeadsToOtherEntry(edge)
+            where !edge.From.Shape.MayBe(storage.Field!.ContainingType)
             select edge.From
         );
+
+    /// <summary>It reads a link from one node to others of its class, as <c>node.Next</c> or <c>node.Children</c> does.</summary>
+    private static bool LeadsToOtherEntry(Edge? read) =>
+        read is { Kind: EdgeKind.Load, Slot.Field.ContainingType: var node }
+        && read.To.Shape.Layers.Any(layer => SymbolFacts.Same(layer.Type, node));
 
     /// <summary>Any key can be computed from the whole collection, so a read of that names no entry.</summary>
     private static bool Names(IOperation expression, Node entry) =>
@@ -158,7 +175,7 @@ internal sealed class EvictedEntries(
         && !LoadsOf(chain).Any(load => load.To.Shape.IsBuffer && removals.In(frame.Function, load.Slot!) is not [])
         && stores
             .SiblingsOf(chain)
-            .Where(other => other.Arrival.Field == removal.Field)
+            .Where(other => other.Arrival.Field == removal.Field && !other.Links.Any(GoesToNeighbor))
             .SelectMany(other => other.Frames)
             // To the graph, 'Interlocked.Exchange(ref _slots[i], page)' may leave the old entry in its slot.
             .Where(back => !chain.Links.Any(link => link.Syntax == back.Syntax && link.Syntax == removal.Syntax))

@@ -44,11 +44,9 @@ internal sealed class EvictionTargets
 
     public EvictedEntries Entries { get; }
 
-    /// <summary>The code that evicts the entry which a chain brings into a collection. Null at the levels that know only subtractions.</summary>
+    /// <summary>The code that evicts the entry which a chain brings into a collection. Null if it stays cached.</summary>
     public ElementRemoval? EvictionOf(Chain chain) =>
-        _graph.Projects.Level.FindsEvictedEntries && IsIntoCollection(chain)
-            ? _evictions.GetOrCompute(chain, Entries.EvictionOf)
-            : null;
+        IsIntoCollection(chain) ? _evictions.GetOrCompute(chain, Entries.EvictionOf) : null;
 
     /// <param name="chain">It brings an entry that is evicted, on its way or later.</param>
     public EvictionTarget Judge(Chain chain)

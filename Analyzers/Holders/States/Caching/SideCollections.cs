@@ -32,8 +32,7 @@ internal sealed class SideCollections(
     /// <summary>What the holder is, if it gets an evicted entry, or keeps one after an eviction that subtracts nothing. Otherwise null.</summary>
     public EvictionTarget? TargetOf(Chain chain) =>
         _targets.GetOrCompute(chain, _ =>
-            graph.Projects.Level.FindsEvictedEntries
-            && caches.CacheAtStartOf(chain) is { } cache
+            caches.CacheAtStartOf(chain) is { } cache
             && NeedsOwnCount(chain)
             && (targets.EvictionOf(chain) is not null || (StandingOf(chain).MayOutlive && !targets.CountsBytes(cache)))
                 ? targets.Judge(chain)
@@ -127,7 +126,7 @@ internal sealed class SideCollections(
     /// <summary>A wait for the write-back of a copy is the cache's own work.</summary>
     private bool IsOwnCopy(Chain chain) =>
         chain is { Start: SourceScope { Storage: { } origin }, Payload.IsCopy: true }
-        && chain.Arrival.Kind is HolderKind.Field or HolderKind.Task
+        && chain.Arrival.Kind is HolderKind.Field or HolderKind.Task or HolderKind.Buffer
         && caches.IsPartOf(caches.CacheOf(origin)!, chain.Store.Function.Symbol.ContainingType)
         && !stores.IsCached(chain)
         && !stores.Foreign.Contains(chain);
@@ -159,7 +158,7 @@ internal sealed class SideCollections(
     private Evictions EvictionsFrom(List<AccessSlot> storage, AccessSlot side)
     {
         var evictors = storage.SelectMany(fields.SubtractorsOf).ToList();
-        if (evictors is [] && graph.Projects.Level.FindsEvictedEntries)
+        if (evictors is [])
             evictors = [.. storage.Where(targets.Entries.HasEntries).Where(SharesEntries).SelectMany(removals.Of)];
         return new(storage, evictors, graph, caches, removals);
 

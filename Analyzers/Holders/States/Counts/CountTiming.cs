@@ -13,6 +13,9 @@ internal static class CountTiming
     /// <summary>Whether the count is still in force when the holder loses the bytes. A field keeps them after the call.</summary>
     public static bool Lasts(Count count, Chain chain)
     {
+        if (chain.Arrival.Kind == HolderKind.Buffer)
+            return !count.IsEnd && !EndsInEachIteration(count, chain);
+
         var isOfTask =
             IsInsideTask(count.Syntax, chain)
             || (count.EndsWithTask && count.Ends.Any(end => IsInsideTask(end, chain)));
@@ -88,6 +91,13 @@ internal static class CountTiming
     /// <summary>A task has its own count, or ends the one that it was given.</summary>
     public static bool IsInsideTask(SyntaxNode code, Chain chain) =>
         chain.Captures.Any(link => link.Syntax.Contains(code));
+
+    /// <summary><c>foreach (…) using (Reserve(size)) image.Write(block);</c>, also with a helper for the body of the loop.</summary>
+    private static bool EndsInEachIteration(Count count, Chain fill) =>
+        count.Ends.Any(end =>
+            LocalBuffers.Repeats(count.Function, end, fill.Arrival.Step.Node)
+            || !(count.Function == fill.Arrival.Step.Node.Function || count.Function.Control.IsInLoop(count.Syntax))
+        );
 
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
     private static bool EndsBefore(Count count, Chain wait)

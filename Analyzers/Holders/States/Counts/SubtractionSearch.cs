@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Looks for a path from an addition to the end of its function that avoids its subtractions.</summary>
-/// <remarks>An exception counts only if a <c>catch</c> block takes it, or if the function throws it itself.</remarks>
+/// <remarks>An exception counts only if a <c>catch</c> block takes it, if the function throws it itself, or if it is a cancellation.</remarks>
 internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtractions, CountTable counts)
 {
     private readonly FlowFunction _code = addition.Function;
@@ -27,7 +27,7 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
 
     public bool MaySkip() =>
         Leaves(StartsAfterAddition(), PointsOf(subtractions))
-        || Waits.Exists(wait => IsCaughtAndLeaves(wait, PointsOf(subtractions)));
+        || Waits.Exists(wait => FailsAndLeaves(wait, PointsOf(subtractions)));
 
     /// <summary>
     /// The code at which a path surely skips the subtraction, or null. After a successful wait, an early return proves nothing, because the
@@ -40,7 +40,7 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
         );
         var later = Graphs.Closure(Flow.After(addition.Syntax), point => point.NextOrHandler);
         doubts.UnionWith(later.Where(MayAgreeWithAddition));
-        if (Waits.Find(wait => IsCaughtAndLeaves(wait, doubts)) is { } failed)
+        if (Waits.Find(wait => FailsAndLeaves(wait, doubts)) is { } failed)
             return failed;
 
         doubts.UnionWith(PointsOf(Waits));
@@ -52,15 +52,19 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
     private IEnumerable<Point> StartsAfterAddition() => Flow.At(addition.Syntax).SelectMany(point => point.Next);
 
     /// <summary>An exception passes <c>finally</c> blocks on its way to a <c>catch</c> block, and those may subtract.</summary>
-    private bool IsCaughtAndLeaves(SyntaxNode wait, HashSet<Point> avoided)
+    private bool FailsAndLeaves(SyntaxNode wait, HashSet<Point> avoided)
     {
         var isStillCounted = Reached(StartsAfterAddition(), PointsOf(subtractions)).Intersect(Flow.At(wait)).Any();
-        var handlers = Flow.At(wait).Select(point => point.Handler).OfType<Point>();
+        var handlers = Flow.At(wait).Select(point => point.Handler ?? Flow.Graph!.Thrown);
         var unwinding = Graphs.Closure(handlers.Except(avoided), point =>
             Successors(point).Except(point.Catches).Except(avoided)
         );
-        return isStillCounted && Leaves(unwinding.SelectMany(point => point.Catches), avoided);
+        var leavesUncaught = unwinding.Contains(Flow.Graph!.Thrown) && MayBeCanceled(wait);
+        return isStillCounted && (leavesUncaught || Leaves(unwinding.SelectMany(point => point.Catches), avoided));
     }
+
+    private bool MayBeCanceled(SyntaxNode wait) =>
+        _code.Code.OperationOf(wait) is { } operation && Cancellations.MayLeaveFunction(operation);
 
     private bool Leaves(IEnumerable<Point> starts, HashSet<Point> avoided) =>
         Reached(starts, avoided).Exists(point => point == Flow.Graph!.Exit || point == Flow.Graph.Thrown);

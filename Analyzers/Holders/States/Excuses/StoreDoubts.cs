@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
@@ -6,6 +7,7 @@ namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Finds the code that may count a store, or may undo it in time, where no count is proved to cover it.</summary>
 internal sealed class StoreDoubts(
+    FlowGraph graph,
     CountTable counts,
     StoreIndex stores,
     Removals removals,
@@ -24,6 +26,17 @@ internal sealed class StoreDoubts(
 
     public SyntaxNode? UnexplainedAddition(Chain chain) =>
         chain.Functions.Select(counts.UnexplainedAddition).OfType<SyntaxNode>().FirstOrDefault();
+
+    /// <summary>A reservation for a local buffer often comes from an earlier pass over the same entries, or from a caller.</summary>
+    public SyntaxNode? AdditionAroundBuffer(Chain chain) =>
+        chain.Arrival is { Kind: HolderKind.Buffer, Step.Node.Function: var creator }
+            ? graph
+                .CallersOf(creator.Symbol)
+                .Select(call => call.Caller)
+                .Prepend(creator)
+                .SelectMany(counts.AdditionsIn)
+                .FirstOrDefault(addition => !counts.Along(chain).Exists(count => count.Syntax == addition))
+            : null;
 
     public bool IsAwaitBehindCount(Chain chain) =>
         chain.Arrival.Kind == HolderKind.Await && passed.CountAtStart(chain) != FieldCount.None;

@@ -34,9 +34,6 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
     /// <summary>Whether a call gives a result whose length differs from that of its input.</summary>
     public Func<UnknownCall, bool> Recodes { get; init; } = _ => false;
 
-    /// <summary>A difference that is added twice is a fault, although its terms have both signs.</summary>
-    public bool FindsDoubledDifferences { get; init; }
-
     /// <summary>Whether a callee may change the counter or use the collections.</summary>
     public Func<Callee, bool> IsInvolved { get; init; } = _ => false;
 

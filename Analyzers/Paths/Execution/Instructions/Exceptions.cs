@@ -16,13 +16,17 @@ internal static class Exceptions
         var isBetweenChanges = callee is not null && IsBetweenChanges(path, isOtherCode);
         if (isInOptionalCode || isBetweenChanges || callee?.NeverThrows == true || IsInRelease(path.State))
             return;
+        var isCancellation = isOtherCode && MayBeCanceled(path);
         if (
             !path.Explorer.Options.AllExceptions
             && !path.State.Frame.Stack.Any(frame => frame.Instruction.Region.IsInTry)
         )
         {
             foreach (var check in isOtherCode ? path.Checks : [])
-                check.OnUnguardedWait(path);
+                check.OnUnguardedWait(
+                    path,
+                    new(IsExplicit: false, []) { IsFromOtherCode = true, IsCancellation = isCancellation }
+                );
             return;
         }
 
@@ -32,10 +36,13 @@ internal static class Exceptions
                 .State.Frame.Stack.Select(frame => frame.Instruction.Region.Handler)
                 .FirstOrDefault(label => label is not null);
             // A loss counts for more if the exception is a likely one, so an earlier plain call does not stand for that.
-            var isLikely = isOtherCode && path.State.HasCountedBytes;
-            if (handler is not null && handler == path.VisitedHandler && (path.HasThrownLikely || !isLikely))
+            var likelihood =
+                !isOtherCode || !path.State.HasCountedBytes ? Likelihood.Rare
+                : isCancellation ? Likelihood.Routine
+                : Likelihood.Likely;
+            if (handler is not null && handler == path.VisitedHandler && path.LikeliestThrow >= likelihood)
                 return;
-            (path.VisitedHandler, path.HasThrownLikely) = (handler, isLikely);
+            (path.VisitedHandler, path.LikeliestThrow) = (handler, likelihood);
         }
 
         var hasFailed = path.Trail?.Has(TrailStep.Exception, path.Site) == true;
@@ -54,6 +61,7 @@ internal static class Exceptions
                 Behavior = new Thrown(IsExplicit: false, [])
                 {
                     IsFromOtherCode = isOtherCode,
+                    IsCancellation = isCancellation,
                     IsFromCleanup = other.State.Frame.Stack.Any(frame => frame.Instruction.Region.Finally is not null),
                 },
             };
@@ -89,7 +97,15 @@ internal static class Exceptions
         path.SourceFrame is var frame
         && (
             frame.Instruction.Op is OpCode.Await or OpCode.Invoke
+            || frame.Instruction is { Op: OpCode.Enumerate or OpCode.Resume, Region.CanCancel: true }
             || (frame.Function.IsAsync && frame.Instruction.Type?.Has(TypeTraits.Task) == true)
+        );
+
+    /// <summary>The awaited call gets a token, no caller has passed <c>None</c> for it, and nothing catches the cancellation.</summary>
+    private static bool MayBeCanceled(PathRun path) =>
+        path.SourceFrame.Instruction.Region.CanCancel == true
+        && !path.State.Frame.Stack.Any(frame =>
+            frame.Instruction.Region is { CanCancel: false } or { CatchesCancellation: true }
         );
 
     /// <summary>The disposal of another owner is a release, and those never throw, also where their body runs.</summary>
@@ -199,4 +215,17 @@ internal static class Exceptions
         state.Exception = exception;
         state.Frame.Position = path.Instruction.Region.Handler!.Position;
     }
+}
+
+/// <summary>How often an exception happens.</summary>
+internal enum Likelihood
+{
+    /// <summary>A plain call throws it.</summary>
+    Rare,
+
+    /// <summary>An <c>await</c> or a delegate throws it.</summary>
+    Likely,
+
+    /// <summary>It is a cancellation.</summary>
+    Routine,
 }

@@ -202,7 +202,10 @@ internal sealed class ExpressionLowering(BodyBuilder code)
         return result;
     }
 
-    private int Await(IAwaitOperation wait)
+    private int Await(IAwaitOperation wait) =>
+        code.In(code.Region with { CanCancel = Cancellations.CanCancel(wait.Operation) }, () => WaitFor(wait));
+
+    private int WaitFor(IAwaitOperation wait)
     {
         var task = code.Value(wait.Operation);
         code.Do(OpCode.Suspend, [task]);

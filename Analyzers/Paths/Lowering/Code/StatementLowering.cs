@@ -224,7 +224,10 @@ internal sealed class StatementLowering(BodyBuilder code)
                 || code.Context.Contracts.For(start).Tracks is not null
                 || code.Context.Contracts.For(info.CurrentProperty).Tracks is not null
             );
-        var enumerator = isCustom ? Call(info.GetEnumeratorMethod!, sequence) : code.Emit(OpCode.Enumerate, [sequence]);
+        var canCancel = loop.IsAsynchronous ? Cancellations.CanCancel(loop.Collection) : null;
+        var enumerator = Waiting(() =>
+            isCustom ? Call(info.GetEnumeratorMethod!, sequence) : code.Emit(OpCode.Enumerate, [sequence])
+        );
         if (
             loop.Locals.Any(local =>
                 local.RefKind == RefKind.Ref && code.TypeOf(local.Type)!.Has(TypeTraits.HoldsCopies)
@@ -242,6 +245,8 @@ internal sealed class StatementLowering(BodyBuilder code)
             );
         else
             Iterate();
+
+        int Waiting(Func<int> step) => code.In(code.Region with { CanCancel = canCancel }, step);
 
         int Call(IMethodSymbol method, int receiver) =>
             code.Calls.Call(
@@ -261,7 +266,9 @@ internal sealed class StatementLowering(BodyBuilder code)
             var (head, end) = (code.Mark(code.Scopes.Declare(loop.ContinueLabel)), code.Scopes.Declare(loop.ExitLabel));
             if (loop.IsAsynchronous)
                 code.Do(OpCode.Suspend, []);
-            var hasNext = isCustom ? Call(info.MoveNextMethod!, enumerator) : code.Emit(OpCode.Resume, [enumerator]);
+            var hasNext = Waiting(() =>
+                isCustom ? Call(info.MoveNextMethod!, enumerator) : code.Emit(OpCode.Resume, [enumerator])
+            );
             var outer = code.Region;
             code.Region = outer with { IsLoopCondition = true };
             code.Unless(isCustom && loop.IsAsynchronous ? code.Emit(OpCode.Await, [hasNext]) : hasNext, end);
@@ -320,7 +327,12 @@ internal sealed class StatementLowering(BodyBuilder code)
         }
 
         code.Try(
-            () => Lower(attempt.Body),
+            () =>
+            {
+                if (Cancellations.AreCaughtBy(attempt))
+                    code.Region = code.Region with { CatchesCancellation = true };
+                Lower(attempt.Body);
+            },
             exception =>
             {
                 var (outer, end) = (_caught, new Label());

@@ -38,7 +38,7 @@ internal sealed record WrappedCache(ISymbol Field, bool IsTraced)
                 .Union([(INamedTypeSymbol)source.Cache], SymbolEqualityComparer.Default)
                 .Cast<INamedTypeSymbol>()
             from field in SolutionCode.FieldsOf(cache).DistinctBy(field => field.Type, SymbolEqualityComparer.Default)
-            where KnownAssemblies.IsCacheLibrary(field.Type.ContainingAssembly?.Name) && IsCache(field.Type)
+            where CacheLibraries.Includes(field.Type.ContainingAssembly?.Name) && IsCache(field.Type)
             select new WrappedCache(
                 field.Symbol,
                 watches.HasCallFor(AccessSlot.Of(field.Symbol))

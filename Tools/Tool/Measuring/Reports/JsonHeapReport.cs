@@ -167,7 +167,7 @@ internal sealed record StoredRow(IReadOnlyList<string> Holders, long Bytes, long
 
     public RowPath? Path { get; init; }
 
-    /// <summary>Null in a report of release 0.8.0.</summary>
+    /// <summary>Null in a report of the first format.</summary>
     public IReadOnlyList<StoredType?>? Types { get; init; }
 }
 

@@ -1,0 +1,34 @@
+using MemTrace.Analyzers.Common;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Holders.Projects;
+
+/// <summary>Tells whether a project may use a cache library, without binding its code.</summary>
+/// <remarks>Each web project references such a library, and most use none of it. Those must not pay for a search for <c>Get</c>.</remarks>
+internal static class CacheLibraries
+{
+    /// <summary>A part of the namespace of each library. To name a cache, some file of the project has to spell it.</summary>
+    public const string Namespace = "Caching";
+
+    public static bool Includes(string? assembly) =>
+        assembly
+            is "Microsoft.Extensions.Caching.Abstractions"
+                or "Microsoft.Extensions.Caching.Memory"
+                or "ZiggyCreatures.FusionCache"
+                or "BitFaster.Caching";
+
+    public static bool MayBeUsedIn(Compilation project)
+    {
+        var references = project.SourceModule.ReferencedAssemblySymbols;
+        return references.Any(reference => Includes(reference.Name))
+            && (references.Any(MayExposeCache) || project.SyntaxTrees.Any(NamesLibrary));
+    }
+
+    private static bool NamesLibrary(SyntaxTree file) => FileWords.Of(file)[Namespace] is not [];
+
+    /// <summary><c>shop.Cache.TryGetValue(key, out var page)</c> names no library. Microsoft's own assemblies keep their caches private.</summary>
+    private static bool MayExposeCache(IAssemblySymbol reference) =>
+        !reference.Name.StartsWith("Microsoft.", StringComparison.Ordinal)
+        && !KnownAssemblies.IsRuntime(reference.Name)
+        && reference.Modules.SelectMany(module => module.ReferencedAssemblies).Any(used => Includes(used.Name));
+}

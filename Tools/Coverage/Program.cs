@@ -1,3 +1,0 @@
-using MemTrace.Tool.Coverage;
-
-return await CoverageCommand.RunAsync(args, Console.Out, Console.Error);

@@ -1,3 +1,0 @@
-using MemTrace.Tool.Explain;
-
-return await ExplainCommand.RunAsync(args, Console.Out, Console.Error);
