@@ -72,7 +72,7 @@ internal sealed class Fault
     /// <summary>The kind of the holder that the finding names, or null.</summary>
     public HolderKind? KindOfHolder => Enum.TryParse(Property(FindingProperties.HolderKind), out HolderKind kind) ? kind : null;
 
-    /// <summary>Whether the finding is shown at its holder. MT1007 also names one, but is shown at the store.</summary>
+    /// <summary>Whether the finding is about a holder.</summary>
     public bool IsAtHolder => IsHolderFinding(Diagnostic);
 
     /// <summary>The holder that the finding names, or the member that has it. Null if it names none.</summary>
@@ -140,14 +140,22 @@ internal sealed class Fault
     }
 
     /// <summary>Whether a diagnostic is an MT1010 or MT1011, or the MT5001 of a holder.</summary>
-    public static bool IsHolderFinding(Diagnostic diagnostic) =>
-        diagnostic.Id != Descriptors.MT1007BorrowKept.Id && diagnostic.Properties.ContainsKey(FindingProperties.Holder);
+    public static bool IsHolderFinding(Diagnostic diagnostic) => diagnostic.Properties.ContainsKey(FindingProperties.Holder);
 
     public static bool HaveSameHolder(Diagnostic one, Diagnostic other) =>
         one.Properties.TryGetValue(FindingProperties.Holder, out var holder) && other.Properties.Contains(FindingProperties.Holder, holder);
 
     /// <summary>The same finding, seen from a parameter or an expression that the copy reaches later.</summary>
     public Fault In(SyntaxNode place) => new(Source, Diagnostic, Node, place, CancellationToken) { Traces = Traces };
+
+    /// <summary>A holder's finding, seen from its store and from the last step before it in that function. Null if this document has no such steps.</summary>
+    public Fault? AtStore()
+    {
+        var steps = Path.Select(step => NodeAt(step.Location)).ToList();
+        return steps is [.., { } store] && steps.Take(steps.Count - 1).LastOrDefault(step => step is not null && Bodies.Around(step) == Bodies.Around(store)) is { } acquisition
+            ? new(Source, Diagnostic, store, acquisition, CancellationToken) { Traces = Traces }
+            : null;
+    }
 
     /// <summary>The same finding with another choice of trace.</summary>
     public Fault With(TraceChoice traces) => new(Source, Diagnostic, Node, Acquisition, CancellationToken) { Traces = traces, _calls = _calls, _storedAmount = _storedAmount };

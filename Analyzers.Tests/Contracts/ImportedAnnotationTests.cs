@@ -31,18 +31,20 @@ public sealed class ImportedAnnotationTests
     public Task A_line_applies_in_a_project_above() => AssertFindsAsync("MT1001", new("App", Leak, Storage));
 
     [Theory]
-    [InlineData("LendsMemory", "MT1007")]
+    [InlineData("LendsMemory", "MT1010 MT1010")]
     [InlineData("LendsMemory(GrowingOnly = true)", "MT1010")]
-    public Task A_lender_keeps_its_argument(string attribute, string rule) =>
+    public Task A_lender_keeps_its_argument(string attribute, string rules) =>
         AssertFindsAsync(
-            rule,
+            rules,
             new(
                 "App",
                 """
                 class Reader
                 {
                     readonly System.Collections.Generic.List<Shop.Blob> _kept = new();
+                    Shop.Blob? _last;
                     public void Read(Shop.Cache cache) => _kept.Add(cache.Peek(1));
+                    public void Note(Shop.Cache cache) => _last = cache.Peek(1);
                 }
                 """,
                 Storage with

@@ -16,7 +16,7 @@ public sealed class RecountedEngineTests
 
         // Refusing every fix would pass otherwise.
         var repaired = all.Where(one => one.Outcome == EngineOutcome.Repaired).SelectMany(one => one.Verdict.Warnings);
-        Assert.Superset(new HashSet<string> { "MT1007", "MT1010", "MT2008" }, repaired.ToHashSet());
+        Assert.Superset(new HashSet<string> { "MT1010", "MT2008" }, repaired.ToHashSet());
     }
 
     /// <summary>Shapes that few seeds have. A change to the generator needs new seeds for them.</summary>

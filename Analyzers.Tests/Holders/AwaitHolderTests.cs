@@ -15,19 +15,24 @@ public sealed class AwaitHolderTests
     [InlineData("await NextAndSendAsync(copy);")]
     [InlineData("await Task.WhenAll(NextAsync(copy), SendAsync(copy));")]
     [InlineData("if (id > 1) trace.Add(copy.Length); await SendAsync(copy);")]
-    public void LiveCopyOrSentBorrow_IsAHolder(string body) => Assert.Equal(HolderState.Uncounted, StateOf(body));
+    [InlineData("await Task.Yield(); peer.Write(page.Data);")]
+    [InlineData("Task Send() => SendAsync(tree.ReadAsync(2).Result.Data.ToArray()); await Send();")]
+    public void LiveCopyOrBorrow_IsAHolder(string body) => Assert.Equal(HolderState.Uncounted, StateOf(body));
 
     [Theory]
     [InlineData("await Task.Yield(); copy = []; peer.Write(copy);")]
-    [InlineData("while (id-- > 0) { var next = page.Data.ToArray(); peer.Write(next); await Task.Yield(); }")]
-    [InlineData("await Task.Yield(); peer.Write(page.Data);")]
+    [InlineData(
+        "while (id-- > 0) { var next = (await tree.ReadAsync(id)).Data.ToArray(); peer.Write(next); await Task.Yield(); }"
+    )]
     [InlineData("await tree.ReadAsync(id + 1); peer.Write(copy);")]
     [InlineData("await NextAsync(copy).ConfigureAwait(false);")]
     [InlineData(
         "var all = tree.Scan().GetAsyncEnumerator(); while (await all.MoveNextAsync()) { } await all.DisposeAsync();"
     )]
     [InlineData("await NextAsync(page.Data);")]
-    public void DeadCopyIdleBorrowOrWaitForTheCache_IsMinor(string body) =>
+    [InlineData("var next = tree.ReadAsync(id + 1); await Task.Yield(); peer.Write((await next).Data);")]
+    [InlineData("var all = tree.Scan(); await Task.Yield(); await foreach (var one in all) { }")]
+    public void DeadCopyPendingBorrowOrWaitForTheCache_IsMinor(string body) =>
         Assert.Equal(HolderState.Minor, StateOf(body));
 
     [Theory]

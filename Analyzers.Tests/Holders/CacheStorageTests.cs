@@ -15,8 +15,8 @@ public class ReadThrough(ICache inner, Disk disk)
     private readonly Queue<byte[]> _recent = []; // MT1010
     [LendsMemory] public Page Get(int id) => inner.Get(id) ?? disk.Read(id);
     public void Note(int id) => _recent.Enqueue(inner.Get(id).Data);
-    private readonly Queue<Page> _pages = [];
-    public void Keep(int id) => _pages.Enqueue(inner.Get(id)); // MT1007
+    private readonly Queue<Page> _pages = []; // MT1010
+    public void Keep(int id) => _pages.Enqueue(inner.Get(id));
     public void Forget() => _pages.Dequeue();
 }
 """
@@ -95,7 +95,7 @@ public void Move(ILists lists) { {{move}} }
             """
 public class Bus
 {
-    private readonly Queue<object> _history = [];
+    private readonly Queue<object> _history = []; // MT1010
     public void Publish(object message) => _history.Enqueue(message);
     public object Next() => _history.Dequeue();
 }
@@ -111,7 +111,7 @@ public class Pages(Bus bus, Policy policy)
     [LendsMemory] public Page Get(string key) => _pages[key];
     public void Touch(string key) => policy.Touch(Get(key));
     public void Evict() => _pages.Remove(policy.Victim());
-    public void Announce(string key) => bus.Publish(Get(key)); // MT1007
+    public void Announce(string key) => bus.Publish(Get(key));
 }
 """
         );

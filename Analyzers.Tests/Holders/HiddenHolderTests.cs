@@ -75,8 +75,8 @@ public void Commit() => _committed.Add(_staged.Dequeue());
     public Task ElementThatGoesBack_IsNoNewStore() =>
         CheckAsync(
             """
+[SuppressMessage("MemTrace.Reporting", "MT1010")]
 private readonly Queue<byte[]> _queue = [];
-[SuppressMessage("MemTrace.Reporting", "MT1007")]
 public void Add() => _queue.Enqueue(cache.Bytes(1));
 public void Retry() => _queue.Enqueue(_queue.Dequeue());
 """
@@ -115,7 +115,7 @@ private byte[]? _first; // MT1010
     public Task SuppressedAwait_HidesNoListInAnotherClass() =>
         CheckAsync(
             """
-[SuppressMessage("MemTrace.Reporting", "MT1007")]
+[SuppressMessage("MemTrace.Reporting", "MT1010")]
 public async Task SendAsync(IPeer peer) => await peer.SendAsync(cache.Bytes(1));
 public interface IPeer { Task SendAsync(byte[] data); }
 public class Peer(Action<byte[]> onSent) : IPeer

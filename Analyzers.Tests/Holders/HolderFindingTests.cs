@@ -40,7 +40,14 @@ public sealed class HolderFindingTests
         CheckAsync(
             """
             private readonly Queue<byte[]> _queue = [];
-            public void Read() => _queue.Enqueue(cache.Bytes(1).ToArray()); // MT1007
+            [CountsMemory] private long _bytes;
+            public void Read(bool urgent)
+            {
+                var copy = cache.Bytes(1).ToArray();
+                if (urgent) _bytes += copy.Length;
+                _queue.Enqueue(copy); // MT2008
+            }
+            public void Drop() => _bytes -= _queue.Dequeue().Length;
             """
         );
 

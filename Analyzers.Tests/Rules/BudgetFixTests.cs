@@ -49,7 +49,7 @@ public sealed class BudgetFixTests
 
         Assert.StartsWith("Count the copy in 'budget (Area.Query)'", actions[0].Title);
         Assert.StartsWith("Count the copy in 'budget (Area.Backup)'", actions[1].Title);
-        Assert.False(await workspace.FormatAsync("MT1007"));
+        Assert.False(await workspace.FormatAsync("MT1010"));
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class BudgetFixTests
 
         Assert.Contains(
             "with which methods and arguments",
-            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010"))
         );
     }
 

@@ -127,7 +127,7 @@ public sealed class FixSafetyTests
     [InlineData("\n#if SMALL\npublic void Shed() => _items.Clear();\n#endif", "an inactive '#if' branch uses '_items'")]
     [InlineData("public void Share(Action<Queue<byte[]>> use) => use(_items);", "'use(_items)' may change")]
     public async Task ChangeThatIsOutOfSight_IsTheCauseOfTheRefusal(string member, string cause) =>
-        Assert.StartsWith(cause, Assert.Single(await FixRefusals.OfAsync(await UncountedAsync(member), "MT1007")));
+        Assert.StartsWith(cause, Assert.Single(await FixRefusals.OfAsync(await UncountedAsync(member), "MT1010")));
 
     [Fact]
     public async Task ElementsThatMoveIntoAComputedTotal_GetNoSecondCount()
@@ -145,7 +145,7 @@ public sealed class FixSafetyTests
 
         Assert.StartsWith(
             "'_sent' is measured by a sum",
-            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010"))
         );
     }
 
@@ -173,7 +173,7 @@ public sealed class FixSafetyTests
 
         Assert.Contains(
             "another buffer after it was measured",
-            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1007"))
+            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010"))
         );
     }
 

@@ -211,9 +211,9 @@ public sealed class MT1010Tests
     [InlineData("MT1010", "Property = cache.Get(key).Data")]
     [InlineData("MT1010", "Positional.Add(cache.Get(key).Data)")]
     [InlineData("MT1010", "_ = peer.WriteAsync(cache.Get(key).Data.ToArray())")]
-    [InlineData("MT1007", "First = cache.Bytes(key)")]
-    [InlineData("MT1007", "Property = cache.Bytes(key)")]
-    [InlineData("MT1007", "Positional.Add(cache.Bytes(key))")]
+    [InlineData("MT1010", "First = cache.Bytes(key)")]
+    [InlineData("MT1010", "Property = cache.Bytes(key)")]
+    [InlineData("MT1010", "Positional.Add(cache.Bytes(key))")]
     [InlineData("MT5001", "Positional.Add(cache.Get(key).Data); Positional.Clear()")]
     public async Task Accept_RemovesTheFindingOfThatHolderOnly(string rule, string store)
     {

@@ -197,11 +197,11 @@ class Near(ICache cache, MemoryTrace trace)
 class C(ICache cache)
 {
     private readonly List<byte[]> _copies = []; // MT1010
+    [SuppressMessage("MemTrace.Reporting", "MT1010")]
     private readonly List<byte[]> _borrows = [];
     [SuppressMessage("MemTrace.Reporting", "MT1010")]
     private readonly List<byte[]> _filledByAnotherProject = [];
     public void Copy() => _copies.Add(cache.Get(1).Data.ToArray());
-    [SuppressMessage("MemTrace.Reporting", "MT1007")]
     public void Borrow() => _borrows.Add(cache.Bytes(1));
 }
 """

@@ -23,11 +23,6 @@ public sealed class RuntimeCallTests
     [InlineData("MT1006", Copy + "await Task.Yield(); memory.Report(batch);", "first, with 'memory.Report(batch)'.")]
     [InlineData(
         "MT1007",
-        "if (cache.TryGetEntry(1, out var entry)) Last = entry;",
-        "Take a copy with 'EntryCache.TryCopyRange' and count it with 'memory.Report'"
-    )]
-    [InlineData(
-        "MT1007",
         Copy + "memory.Report(batch); Last = batch[0];",
         "An entry or view of 'batch' (from 'EntryCache.CopyRange') is kept after that copy is released"
     )]

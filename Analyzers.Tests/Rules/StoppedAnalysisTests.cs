@@ -75,7 +75,7 @@ public sealed class StoppedAnalysisTests
     [Fact]
     public async Task RetryLoop_DoesNotUseUpTheBudget() =>
         Assert.Equal(
-            "MT1007",
+            "MT1010",
             await HolderRun.RulesInAsync(
                 """
                 public class Applier

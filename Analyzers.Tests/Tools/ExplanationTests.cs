@@ -75,7 +75,7 @@ public sealed class ExplanationTests
         );
 
         Assert.Contains("This method has no finding of its own.", text, StringComparison.Ordinal);
-        Assert.Matches(@"the state of its holder covers it:\s+line 5: MT1007", text);
+        Assert.Contains("That store is cached", text, StringComparison.Ordinal);
     }
 
     [Fact]

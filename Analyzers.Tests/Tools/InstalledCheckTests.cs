@@ -9,9 +9,9 @@ namespace MemTrace.Analyzers.Tests.Tools;
 public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups) : IClassFixture<CheckedSetups>
 {
     [Theory]
-    [InlineData("NoPackage/Sender.cs", "warning MT1007")]
+    [InlineData("NoPackage/Sender.cs", "warning MT1010")]
     [InlineData("NoPackage/Window.cs", "warning MT2007")]
-    [InlineData("ModeNone/Sender.cs", "warning MT1007")]
+    [InlineData("ModeNone/Sender.cs", "warning MT1010")]
     [InlineData("Strict/MemTrace.Annotations.txt", "error MT4001: .*Did you mean 'Cache.Get")]
     public void A_fault_is_reported_with_the_settings_of_its_project(string file, string finding) =>
         Assert.Matches($@"(?m)^src/{file}\(\d+,\d+\): {finding}", setups.Output);

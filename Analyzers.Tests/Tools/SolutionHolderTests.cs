@@ -136,7 +136,49 @@ public sealed class SolutionHolderTests : IDisposable
 
         Assert.Empty((await CheckAsync(Load("App", Reader))).Shown(listsUndecided: true));
         Baseline.Write(await CheckAsync(withoutBaseline));
-        Assert.Equal(members, BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Member));
+        Assert.Equal(
+            ["F:Reader._old", .. members],
+            BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Member).Order()
+        );
+    }
+
+    [Theory]
+    [InlineData("MT1007", "M:C.Send", "", 2)]
+    [InlineData("MT1010/store Items", "M:C.Send", "Outbox.Items", 3)]
+    [InlineData("MT1010/store Other", "M:C.Send", "", 4)]
+    [InlineData("MT1010/await", "M:C.Encode", "C.Upload", 3)]
+    [InlineData("MT1010/task", "M:C.Encode", "", 4)]
+    public async Task EntryForTheCodeOfAStore_AcceptsOnlyItsHolders(
+        string checkId,
+        string member,
+        string gone,
+        int left
+    )
+    {
+        const string Code = """
+            public class Outbox { public Queue<byte[]> Items = []; public void Add(byte[] data) => Items.Enqueue(data); }
+            public class C(ICache cache, Outbox outbox, Stream peer)
+            {
+                byte[]? _last;
+                List<byte[]> _seen = [];
+                Action<byte[]>? _listener;
+                public void Listen() => _listener = data => _seen.Add(data);
+                public void Send() { var data = cache.Bytes(1); outbox.Add(data); _last = data; _listener!(data); }
+                public async Task Upload() => await peer.WriteAsync(Encode());
+                byte[] Encode() => cache.Bytes(2).ToArray();
+            }
+            """;
+        Load("App", "");
+        File.WriteAllText(
+            BaselineOf("App"),
+            BaselineFile.AttributeFor(Descriptors.MT1010UncountedHolder, member, checkId)
+        );
+
+        var shown = (await CheckAsync(Load("App", HolderRun.Cache + Code))).Shown(listsUndecided: false).ToList();
+
+        Assert.Equal(left, shown.Count);
+        Assert.DoesNotContain(shown, finding => finding.Message.Contains($"'{gone}'"));
+        Assert.Contains(shown, finding => finding.Message.Contains("'C._seen'"));
     }
 
     [Theory]

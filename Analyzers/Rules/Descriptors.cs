@@ -40,9 +40,9 @@ internal static class Descriptors
         "The bytes are missing from the trace while they wait in a queue or in a suspended method, which is when they pile up.");
 
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
-        "MT1007", RuleCategory.Reporting, "Cached bytes are kept without being reported",
+        "MT1007", RuleCategory.Reporting, "A borrow leaves its lifetime",
         "{0}{1}. {2}.",
-        "A borrowed entry keeps its payload alive after the cache drops it or its copy is released. The trace then shows less memory than the process uses.");
+        "A view keeps its bytes alive after its copy is released, and callers cannot know that a result without an attribute is cached. The trace then shows less memory than the process uses.");
 
     public static readonly DiagnosticDescriptor MT1008PayloadCopied = Create(
         "MT1008", RuleCategory.Reporting, "Cached payload is copied without being reported",

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -80,15 +79,14 @@ internal sealed record Finding(
     /// <summary>A counter is undecided because a subtracted element goes into another collection.</summary>
     public bool IsLeftover { get; init; }
 
-    /// <summary>Further sentences for the end of the message. See <c>Acceptances.AdviceFor</c>.</summary>
-    public string Advice { get; init; } = "";
+    /// <summary>A counter is undecided because it measures no collection.</summary>
+    public bool IsIdleCounter => Properties.ContainsKey(FindingProperties.IdleCounter);
 }
 
-/// <summary>Where the paths show that bytes are kept.</summary>
-/// <param name="Kind">A field, a task or an <c>await</c>.</param>
-/// <param name="Location">The store, the start of the task, or the <c>await</c>.</param>
+/// <summary>Where the paths show that a copy, or a view of it, is stored.</summary>
+/// <param name="Location">The store.</param>
 /// <param name="Field">The field, property or captured parameter, if it is known.</param>
-internal sealed record KeptPlace(HolderKind Kind, Location Location, ISymbol? Field);
+internal sealed record KeptPlace(Location Location, ISymbol? Field);
 
 /// <summary>What a class must do with the content of an owned field.</summary>
 internal enum OwnerDuty

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
@@ -184,22 +183,10 @@ internal static class FindingBuilder
         };
 
     private static KeptPlace? QueueOf(Obligation copy) =>
-        copy.Queued is (SourceSite store, var queue)
-            ? new(HolderKind.Field, store.Location, AsDeclared(queue.Member))
-            : null;
+        copy.Queued is (SourceSite store, var queue) ? new(store.Location, AsDeclared(queue.Member)) : null;
 
     private static KeptPlace? PlaceOf(Retention? kept) =>
-        (kept?.By, kept?.Site) switch
-        {
-            (RetainedBy.Object, SourceSite site) => new(
-                HolderKind.Field,
-                site.Location,
-                AsDeclared(kept!.Field?.Member)
-            ),
-            (RetainedBy.Task, SourceSite site) => new(HolderKind.Task, site.Location, null),
-            (not RetainedBy.Caller, SourceSite site) => new(HolderKind.Await, site.Location, null),
-            _ => null,
-        };
+        kept is { IsStore: true, Site: SourceSite site } ? new(site.Location, AsDeclared(kept.Field?.Member)) : null;
 
     /// <summary>A field that the compiler made stands for its property or parameter.</summary>
     private static ISymbol? AsDeclared(object? keeper) =>

@@ -11,7 +11,6 @@ internal static class FindingDiagnostic
         var kinds = string.Join(",", finding.Path.Select(static step => step.Kind.ToString()));
         var texts = finding.Path.Select(static (step, index) => new KeyValuePair<string, string?>(FindingProperties.Step + (index + 1), step.Text));
         var arguments = FindingMessage.Arguments(finding);
-        arguments[^1] += finding.Advice;
         return Diagnostic.Create(
             descriptor,
             finding.Location,

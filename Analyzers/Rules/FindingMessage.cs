@@ -9,7 +9,6 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The words that complete a rule's message: the copy, its portion, where it came from, and why.</summary>
 internal static class FindingMessage
 {
-    private const string IsKept = " is kept without being counted";
     private const string CountLength = "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use";
 
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
@@ -55,12 +54,8 @@ internal static class FindingMessage
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), $"Release the {Noun(finding)} with 'using' or in a 'finally' block"],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {
-            SubjectKind.Borrow when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddLends)],
-            SubjectKind.Payload when finding.Kept is null => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddTracks)],
-            SubjectKind.Borrow when finding.Calls is { } runtime =>
-                [Copy(finding) + IsKept, Reason(finding), $"Take a copy with 'EntryCache.TryCopyRange' and count it with '{runtime.Report}', or keep only the index"],
-            SubjectKind.Borrow => [Copy(finding) + IsKept, Reason(finding), Remedies.For(Remedy.CopyBorrow)],
-            SubjectKind.Payload => [Copy(finding) + IsKept, Reason(finding), CountLength],
+            SubjectKind.Borrow => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddLends)],
+            SubjectKind.Payload => [Copy(finding) + " is not counted", Reason(finding), Remedies.For(Remedy.AddTracks)],
             SubjectKind.Buffer => ["A view of " + Copy(finding, inSentence: true) + " outlives the release of that buffer", Reason(finding), "Copy the bytes, or transfer the buffer with the view"],
             _ =>
             [

@@ -38,16 +38,6 @@ internal static class FindingPath
         var steps = Decisions(trail)
             .Select(step => StepAt(step.Site, KindOf(step.Step), PathWords.Decision(step)))
             .ToList();
-        if (
-            verdict.Kind == FindingKind.BorrowKept
-            && example is { Kind: not ViolationKind.BorrowKept, Copy.Kept: { } kept }
-        )
-        {
-            // The fault of copied payload is that it is kept. Where the method ends adds nothing to that.
-            Insert(steps, [StepAt(kept.Site, PathStepKind.Event, "it is " + kept.How), .. StepsIn(kept.InCallee)]);
-            return steps;
-        }
-
         if (verdict.Kind == FindingKind.WrongAmount && example.Kind != ViolationKind.Resized)
         {
             // The example may be the later loss of a copy that this amount has not covered.

@@ -46,7 +46,6 @@ internal static class Remedies
             Remedy.LookUpElement => "Find the stored element first, and remove and subtract that one",
             Remedy.HandleRefusal => "Test the result of the write, and release the copy if it is refused",
             Remedy.DrainChannel => "Complete the channel in Dispose, and release the elements that are left",
-            Remedy.CountInCallee => "Count the copy in the implementation that keeps it",
             Remedy.ChangeBoth => "Subtract each element where it leaves, and add each one where it enters",
             Remedy.CopyBorrow => "Keep a copy and count it, or keep only the key and read the cache again",
             Remedy.SplitCollection => "Keep the elements that are not counted in a collection of their own",

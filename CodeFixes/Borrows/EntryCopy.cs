@@ -15,7 +15,7 @@ internal static class EntryCopy
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
         TraceChoice
-            .Proposals(fault, "MemTrace.MT1007.Copy", " as a copy from 'TryCopyRange'", Edits)
+            .Proposals(fault, "MemTrace.Holder.Copy", " as a copy from 'TryCopyRange'", Edits)
             .Select(proposal => proposal with { CopiesBorrow = true });
 
     private static IEnumerable<SourceEdit> Edits(Fault fault)

@@ -12,9 +12,7 @@ namespace MemTrace.CodeFixes.Borrows;
 internal static class MemoryCopy
 {
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
-        fault.KindOfHolder == HolderKind.Field || StoredCopy.AllOf(fault) is not []
-            ? InField(fault)
-            : AcrossAwait(fault);
+        fault.KindOfHolder == HolderKind.Field ? InField(fault) : AcrossAwait(fault);
 
     private static IEnumerable<FixProposal> InField(Fault fault)
     {

@@ -1,4 +1,6 @@
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Borrows;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -11,8 +13,8 @@ internal static class HolderFix
     public static IEnumerable<FixProposal> Proposals(Fault fault) =>
         fault switch
         {
-            { KindOfHolder: HolderKind.Field, Holder: { } holder } => InField(fault, holder),
-            { KindOfHolder: HolderKind.Await } => AcrossAwait(fault),
+            { KindOfHolder: HolderKind.Field, Holder: { } holder } => CopyOrCount(fault, () => InField(fault, holder)),
+            { KindOfHolder: HolderKind.Await } => CopyOrCount(fault, () => AcrossAwait(fault)),
             { KindOfHolder: HolderKind.Task } => Refused(
                 fault,
                 "no fix counts a background task. Add the bytes before it starts, and subtract them in its 'finally' block."
@@ -21,15 +23,29 @@ internal static class HolderFix
                 fault,
                 "no fix counts a local buffer. Write each entry straight to its destination, or add the bytes at each write and subtract their sum in a 'finally' block."
             ),
+            { KindOfHolder: HolderKind.Parameter } => Refused(
+                fault,
+                "the code that takes the elements out of this collection is not in sight. Add the bytes here, and subtract them there."
+            ),
             _ => [],
         };
+
+    /// <summary>A borrow from <c>EntryCache</c> is invalid after its release, so its holder takes a copy. Any other bytes are only counted.</summary>
+    private static IEnumerable<FixProposal> CopyOrCount(Fault fault, Func<IEnumerable<FixProposal>> count)
+    {
+        if (fault.Subject != SubjectKind.Borrow || fault.AtStore() is not { } borrow)
+            return count();
+        return EntryCopy
+            .Proposals(borrow)
+            .Concat(MemoryCopy.Proposals(borrow).ToList() is [_, ..] copies ? copies : count());
+    }
 
     private static IEnumerable<FixProposal> InField(Fault fault, ISymbol holder)
     {
         var insertions = fault.ChangesOf(holder).Where(change => change.Inserts).ToList();
-        var store = fault is { IsAtHolder: true, Path: [.., var last] } ? fault.NodeAt(last.Location) : fault.Node;
+        var store = fault.Path is [.., var last] ? fault.NodeAt(last.Location) : fault.Node;
 
-        // A listed collection has no chain, and MT1007 may be shown at a release. The fix counts all insertions, whichever it starts at.
+        // A listed collection has no chain. The fix counts all insertions, whichever it starts at.
         var atStore = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true);
         var insertion = atStore ?? insertions.FirstOrDefault();
         if (insertion is null)
@@ -37,7 +53,7 @@ internal static class HolderFix
 
         // A store such as '_lists[key].Add(copy)' grows an element after its insertion, where it would be measured.
         var sizes = HeldSize.Candidates(fault, insertion).ToList();
-        if (fault is { IsAtHolder: true, Path: [_, ..] } && atStore is null && sizes is [{ MayDrift: true }, ..])
+        if (fault.Path is [_, ..] && atStore is null && sizes is [{ MayDrift: true }, ..])
             return Refused(
                 fault,
                 $"the bytes are added to an element that is already in '{holder.Name}', and the fix measures an element only when it is inserted. Count them by hand, where the element grows."
@@ -59,23 +75,15 @@ internal static class HolderFix
             ? $"the fix cannot write an update for '{OneLine.Of(code)}'. It counts only calls on '{holder.Name}' itself that tell which elements enter and leave. Count the bytes by hand."
             : $"the code that declares '{holder.Name}' has no insertion that the fix can count. Count the bytes by hand.";
 
-    private static IEnumerable<FixProposal> AcrossAwait(Fault fault)
-    {
-        // The last step is the 'await'. The step before it in the same function makes or gets the copy.
-        var acquisition = fault
-            .Path.Take(fault.Path.Length - 1)
-            .Select(step => fault.NodeAt(step.Location))
-            .LastOrDefault(step => step is not null && Bodies.Around(step) == Bodies.Around(fault.Node));
-        return
-            acquisition is not null
-            && LocalCopyFix.AcrossAwait(fault.In(acquisition)).ToList() is var counts
-            && counts.Exists(count => count.Edits.Any())
+    private static IEnumerable<FixProposal> AcrossAwait(Fault fault) =>
+        fault.AtStore() is { } held
+        && LocalCopyFix.AcrossAwait(held).ToList() is var counts
+        && counts.Exists(count => count.Edits.Any())
             ? counts
             : Refused(
                 fault,
                 "no single local has the bytes from their creation to the 'await'. Add them by hand, and subtract them in a 'finally' block."
             );
-    }
 
     private static IEnumerable<FixProposal> Refused(Fault fault, string cause)
     {

@@ -8,7 +8,7 @@ namespace MaximumIsNoSmallPiece.Faulty
 
     class Service(IBlobs blobs)
     {
-        readonly List<byte[]> _kept = []; // undecided
+        readonly List<byte[]> _kept = []; // uncounted
 
         public void Keep(int id)
         {
@@ -182,7 +182,7 @@ namespace FlagTurnsTheStoreOn.Faulty
     }
 }
 
-namespace OneOfTwoCallsTurnsTheStoreOn.Undecided
+namespace OneOfTwoCallsTurnsTheStoreOn.Faulty
 {
     interface IBlobs
     {
@@ -192,7 +192,7 @@ namespace OneOfTwoCallsTurnsTheStoreOn.Undecided
 
     class Service(IBlobs blobs)
     {
-        readonly List<byte[]> _kept = []; // undecided
+        readonly List<byte[]> _kept = []; // uncounted
 
         public void Keep(int id)
         {

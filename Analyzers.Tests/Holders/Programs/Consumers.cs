@@ -381,7 +381,7 @@ namespace EndpointGetsAChannel.Faulty
 
     public static class Endpoints
     {
-        public static Delegate Push() => (ICache cache, Channel<Page> jobs) => jobs.Writer.TryWrite(cache.Get(1)); // undecided
+        public static Delegate Push() => (ICache cache, Channel<Page> jobs) => jobs.Writer.TryWrite(cache.Get(1)); // uncounted
     }
 }
 

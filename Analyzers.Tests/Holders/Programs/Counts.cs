@@ -161,7 +161,7 @@ namespace ElementsAreCountedInsteadOfBytes.Faulty
 
     public sealed class Outbox(ICache cache, MemoryTrace trace)
     {
-        private readonly Queue<Entry> _queue = new(); // undecided
+        private readonly Queue<Entry> _queue = new(); // uncounted
 
         public void Post(string key)
         {

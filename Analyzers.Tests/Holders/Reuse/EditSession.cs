@@ -61,17 +61,10 @@ internal sealed class EditSession
     public static List<string> FindingsOf(SharedAnalysis analysis)
     {
         var holders = analysis.Holders(Token);
-        var borrows =
-            from file in analysis.Compilation.SyntaxTrees
-            from finding in analysis.Findings(analysis.Compilation.GetSemanticModel(file), FlowOptions.Default, Token)
-            where finding.Kind == FindingKind.BorrowKept
-            let shown = holders.AcceptedPaths.Complete(finding)
-            where shown is not null
-            select FindingDiagnostic.Create(Descriptors.MT1007BorrowKept, shown);
         var atCalls = analysis.ReferencedHolders(Token).Select(holder => holder.AtCall);
         return
         [
-            .. from finding in holders.In(_ => true, Token).Concat(atCalls).Concat(borrows)
+            .. from finding in holders.In(_ => true, Token).Concat(atCalls)
             let places = finding.AdditionalLocations.Prepend(finding.Location).Select(place => place.GetLineSpan())
             select $"{finding} {string.Join(' ', places)} {string.Concat(finding.Properties.OrderBy(pair => pair.Key))}",
         ];

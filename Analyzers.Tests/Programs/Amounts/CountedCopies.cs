@@ -398,8 +398,8 @@ namespace TaskOutlivesTheReservation.Faulty
                 return;
             ValueTask sending;
             using (room)
-                sending = peer.WriteAsync(body); // MT1007
-            await sending;
+                sending = peer.WriteAsync(body);
+            await sending; // MT1010
         }
     }
 }
@@ -554,7 +554,7 @@ namespace RefusedResizeIsIgnored.Faulty
                 return;
             var body = entry.Data.ToArray();
             room.TryResize(body.Length);
-            await peer.WriteAsync(body); // MT1007
+            await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -592,7 +592,7 @@ namespace TaskOfAHelperIsReturned.Faulty
             trace.Add(bundle.Length);
             try
             {
-                return WriteAsync(bundle); // MT1007
+                return WriteAsync(bundle); // MT1010
             }
             finally
             {

@@ -8,11 +8,11 @@ namespace StoredAfterSubtraction.Faulty
 
     public sealed class Sender(IBlobs blobs, MemoryTrace trace)
     {
-        private readonly Dictionary<int, byte[]> _recent = [];
+        private readonly Dictionary<int, byte[]> _recent = []; // MT1010
 
         public void Send()
         {
-            byte[] body = blobs.Copy(1); // MT1007
+            byte[] body = blobs.Copy(1);
             trace.Add(body.Length);
             _recent[1] = body;
             trace.Subtract(body.Length);
@@ -30,7 +30,7 @@ namespace StoredAfterSubtraction.Correct
 
     public sealed class Sender(IBlobs blobs, MemoryTrace trace)
     {
-        private readonly Dictionary<int, byte[]> _recent = [];
+        private readonly Dictionary<int, byte[]> _recent = []; // MT5001
 
         public void Send()
         {
@@ -58,7 +58,7 @@ namespace SentAfterSubtraction.Faulty
             byte[] body = blobs.Copy(1);
             trace.Add(body.Length);
             trace.Subtract(body.Length);
-            await peer.WriteAsync(body); // MT1007
+            await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -79,7 +79,7 @@ namespace SentAfterSubtraction.Correct
             trace.Add(body.Length);
             peer.Write(body);
             trace.Subtract(body.Length);
-            await peer.FlushAsync();
+            await peer.FlushAsync(); // MT5001
             Console.WriteLine(body.Length);
         }
     }
@@ -117,7 +117,7 @@ namespace SentAfterReservation.Faulty
             byte[] body = entry.Data.ToArray();
             using (await trace.ReserveAsync(body.Length))
                 await peer.FlushAsync();
-            await peer.WriteAsync(body); // MT1007
+            await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -143,13 +143,13 @@ namespace StoredAfterReservation.Faulty
 {
     public sealed class Sender(EntryCache cache, MemoryTrace trace)
     {
-        private readonly Dictionary<int, byte[]> _recent = [];
+        private readonly Dictionary<int, byte[]> _recent = []; // MT1010
 
         public async Task SendAsync(Stream peer)
         {
             if (!cache.TryGetEntry(1, out var entry))
                 return;
-            byte[] body = entry.Data.ToArray(); // MT1007
+            byte[] body = entry.Data.ToArray();
             using var room = await trace.ReserveAsync(body.Length);
             await peer.WriteAsync(body);
             _recent[1] = body;
@@ -189,7 +189,7 @@ namespace RefusalIsIgnored.Faulty
             byte[] body = entry.Data.ToArray();
             trace.TryReserve(body.Length, out var room);
             using (room)
-                await peer.WriteAsync(body); // MT1007
+                await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -258,7 +258,7 @@ namespace TaskOutlivesReservation.Faulty
             if (!trace.TryReserve(body.Length, out var room))
                 return Task.CompletedTask;
             using (room)
-                return peer.WriteAsync(body, 0, body.Length); // MT1007
+                return peer.WriteAsync(body, 0, body.Length); // MT1010
         }
     }
 }
@@ -378,7 +378,7 @@ namespace BufferIsSentAfterItsReservation.Faulty
             if (!trace.TryReserve(buffer.Capacity, out var room))
                 return;
             room.Dispose();
-            await buffer.CopyToAsync(output); // MT1010, MT5001
+            await buffer.CopyToAsync(output); // MT1010
         }
     }
 }

@@ -135,14 +135,14 @@ namespace RowOfASharedSequenceIsKept.Faulty
 
     public sealed class Index(EntryCache cache, IFormat format)
     {
-        private readonly List<ReadOnlyMemory<byte>> _rows = [];
+        private readonly List<ReadOnlyMemory<byte>> _rows = []; // MT1010
 
         public void Load(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             foreach (var row in format.Read(entry.Data))
-                _rows.Add(row.Text); // MT1007
+                _rows.Add(row.Text);
         }
     }
 }
@@ -180,7 +180,7 @@ namespace RefusalOfAReservationIsIgnored.Faulty
                 return;
             trace.TryReserve(entry.Data.Length, out var room);
             using (room)
-                await peer.WriteAsync(entry.Data.ToArray()); // MT1007
+                await peer.WriteAsync(entry.Data.ToArray()); // MT1010
         }
     }
 }
@@ -251,12 +251,12 @@ namespace BorrowIsInATupleOfThree.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        public object? Last { get; private set; }
+        public object? Last { get; private set; } // MT1010
 
         public void Read(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                Last = Tuple.Create(index, entry.Term, entry.Data); // MT1007
+                Last = Tuple.Create(index, entry.Term, entry.Data);
         }
     }
 }
@@ -294,7 +294,7 @@ namespace ImplementationStoresACopyOfPayload.Faulty
         public void Run(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                store.Write(index, entry.Data); // MT5001
+                store.Write(index, entry.Data);
         }
     }
 }
@@ -328,7 +328,7 @@ namespace WorkerOfAConstructorCallsCodeThatClonesItsBytes.Faulty
         public static async Task SendAsync(Stream peer, ReadOnlyMemory<byte> body)
         {
             var stable = body.ToArray();
-            await peer.WriteAsync(stable);
+            await peer.WriteAsync(stable); // MT1010
         }
     }
 
@@ -352,7 +352,7 @@ namespace WorkerOfAConstructorCallsCodeThatClonesItsBytes.Faulty
             await foreach (var batch in _outbox.Reader.ReadAllAsync())
             {
                 using (batch)
-                    await Retry.SendAsync(peer, batch[0].Data); // MT1007
+                    await Retry.SendAsync(peer, batch[0].Data);
             }
         }
     }

@@ -25,7 +25,7 @@ namespace Returned.Faulty
 
 namespace StoredByHelper.Faulty
 {
-    public sealed class Applier(EntryCache cache, MemoryTrace trace, Dictionary<long, byte[]> values)
+    public sealed class Applier(EntryCache cache, MemoryTrace trace, Dictionary<long, byte[]> values) // MT1010
     {
         public void Apply()
         {
@@ -35,7 +35,7 @@ namespace StoredByHelper.Faulty
                 Put(entry);
         }
 
-        private void Put(LogEntry entry) => values[entry.Index] = entry.Data.ToArray(); // MT1007
+        private void Put(LogEntry entry) => values[entry.Index] = entry.Data.ToArray();
     }
 }
 
@@ -76,12 +76,12 @@ namespace SpreadIntoArray.Faulty
 {
     public sealed class Archive(EntryCache cache)
     {
-        private readonly List<byte[]> _payloads = [];
+        private readonly List<byte[]> _payloads = []; // MT1010
 
         public void Keep(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _payloads.Add([.. entry.Data.Span]); // MT1007
+                _payloads.Add([.. entry.Data.Span]);
         }
     }
 }
@@ -119,7 +119,7 @@ namespace StoredBeyondItsRelease.Faulty
 {
     public sealed class Watcher(EntryCache cache, MemoryTrace trace)
     {
-        private byte[]? _latest;
+        private byte[]? _latest; // MT1010
 
         public void Note(long index)
         {
@@ -127,7 +127,7 @@ namespace StoredBeyondItsRelease.Faulty
                 return;
             byte[] payload = entry.Data.ToArray();
             trace.Add(payload.Length);
-            _latest = payload; // MT1007
+            _latest = payload;
             trace.Subtract(payload.Length);
         }
     }

@@ -7,8 +7,8 @@ namespace ArrayMadeToFit.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var frame = new byte[4 + entry.Data.Length];
-            entry.Data.Span.CopyTo(frame.AsSpan(4)); // MT1007
-            await peer.WriteAsync(frame);
+            entry.Data.Span.CopyTo(frame.AsSpan(4));
+            await peer.WriteAsync(frame); // MT1010
         }
 
         public byte[]? Read(long index)
@@ -24,7 +24,7 @@ namespace ArrayMadeToFit.Faulty
 
 namespace ArrayForABatch.Faulty
 {
-    public sealed class Packer(EntryCache cache, MemoryTrace trace, Queue<byte[]> packets)
+    public sealed class Packer(EntryCache cache, MemoryTrace trace, Queue<byte[]> packets) // MT1010
     {
         public void Unreported() => packets.Enqueue(Pack());
 
@@ -42,7 +42,7 @@ namespace ArrayForABatch.Faulty
             var (packet, at) = (new byte[batch.TotalBytes], 0);
             foreach (var entry in batch)
             {
-                entry.Data.CopyTo(packet.AsMemory(at)); // MT1007
+                entry.Data.CopyTo(packet.AsMemory(at));
                 at += entry.Data.Length;
             }
             return packet;
@@ -70,13 +70,13 @@ namespace HelperFillsCallersStream.Faulty
         {
             var body = new MemoryStream();
             Write(index, body);
-            await upload(body);
+            await upload(body); // MT1010
         }
 
         private void Write(long index, Stream output)
         {
             if (cache.TryGetEntry(index, out var entry))
-                output.Write(entry.Data.Span); // MT1007
+                output.Write(entry.Data.Span);
         }
     }
 }
@@ -85,15 +85,15 @@ namespace GrowingField.Faulty
 {
     public sealed class Collector(EntryCache cache)
     {
-        private readonly List<byte> _list = [];
-        private readonly MemoryStream _stream = new();
-        private readonly System.Buffers.ArrayBufferWriter<byte> _writer = new();
-        private readonly System.IO.Pipelines.Pipe _pipe = new();
+        private readonly List<byte> _list = []; // MT1010
+        private readonly MemoryStream _stream = new(); // MT1010
+        private readonly System.Buffers.ArrayBufferWriter<byte> _writer = new(); // MT1010
+        private readonly System.IO.Pipelines.Pipe _pipe = new(); // MT1010
 
         public void ToList(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _list.AddRange(entry.Data.Span); // MT1007
+                _list.AddRange(entry.Data.Span);
         }
 
         public void ToStream(long index)
@@ -106,17 +106,17 @@ namespace GrowingField.Faulty
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
-            entry.Data.Span.CopyTo(_writer.GetSpan(entry.Data.Length)); // MT1007
+            entry.Data.Span.CopyTo(_writer.GetSpan(entry.Data.Length));
             _writer.Advance(entry.Data.Length);
         }
 
         public void ToPipe(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                System.Buffers.BuffersExtensions.Write(_pipe.Writer, entry.Data.Span); // MT1007
+                System.Buffers.BuffersExtensions.Write(_pipe.Writer, entry.Data.Span);
         }
 
-        private void Append(LogEntry entry) => _stream.Write(entry.Data.Span); // MT1007
+        private void Append(LogEntry entry) => _stream.Write(entry.Data.Span);
     }
 }
 
@@ -125,7 +125,7 @@ namespace TextAndImmutableArray.Faulty
     public sealed class Audit(EntryCache cache)
     {
         private readonly System.Text.StringBuilder _text = new();
-        private System.Collections.Immutable.ImmutableArray<byte> _last;
+        private System.Collections.Immutable.ImmutableArray<byte> _last; // MT1010
 
         public string Encode(long index) =>
             cache.TryGetEntry(index, out var entry) ? Convert.ToBase64String(entry.Data.Span) : ""; // MT1007
@@ -133,7 +133,7 @@ namespace TextAndImmutableArray.Faulty
         public void Remember(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _last = System.Collections.Immutable.ImmutableArray.Create(entry.Data.Span); // MT1007
+                _last = System.Collections.Immutable.ImmutableArray.Create(entry.Data.Span);
         }
 
         public void Print(long index)
@@ -168,8 +168,8 @@ namespace CallersStream.Faulty
         {
             var body = new MemoryStream();
             if (cache.TryGetEntry(index, out var entry))
-                Codec.Write(entry, body); // MT1007
-            await upload(body);
+                Codec.Write(entry, body);
+            await upload(body); // MT1010
         }
     }
 
@@ -268,22 +268,22 @@ namespace NoNewCopy.Correct
 
 namespace UnawaitedTask.Faulty
 {
-    public sealed class Mirror(EntryCache cache, Stream peer, List<Task> running)
+    public sealed class Mirror(EntryCache cache, Stream peer, List<Task> running) // MT1010
     {
         public void Dropped(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _ = Task.Run(() => peer.Write(entry.Data.Span)); // MT1007
+                _ = Task.Run(() => peer.Write(entry.Data.Span)); // MT1010
         }
 
         public void Stored(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                running.Add(peer.WriteAsync(entry.Data).AsTask()); // MT1007
+                running.Add(peer.WriteAsync(entry.Data).AsTask());
         }
 
         public ValueTask Returned(long index) =>
-            cache.TryGetEntry(index, out var entry) ? peer.WriteAsync(entry.Data) : default; // MT1007
+            cache.TryGetEntry(index, out var entry) ? peer.WriteAsync(entry.Data) : default; // MT1010
 
         public void Waited(long index)
         {
@@ -295,14 +295,14 @@ namespace UnawaitedTask.Faulty
 
 namespace UnderlyingArray.Faulty
 {
-    public sealed class Gather(EntryCache cache, List<byte[]> arrays)
+    public sealed class Gather(EntryCache cache, List<byte[]> arrays) // MT1010
     {
         public void Add(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             if (System.Runtime.InteropServices.MemoryMarshal.TryGetArray(entry.Data, out var segment))
-                arrays.Add(segment.Array!); // MT1007
+                arrays.Add(segment.Array!);
         }
     }
 }

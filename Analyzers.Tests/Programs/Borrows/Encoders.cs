@@ -10,9 +10,9 @@ namespace JsonInBuffer.Faulty
             using (var json = new System.Text.Json.Utf8JsonWriter(body))
             {
                 foreach (var entry in page)
-                    json.WriteBase64StringValue(entry.Data.Span); // MT1007
+                    json.WriteBase64StringValue(entry.Data.Span);
             }
-            await peer.WriteAsync(body.WrittenMemory);
+            await peer.WriteAsync(body.WrittenMemory); // MT1010
         }
     }
 }
@@ -65,8 +65,8 @@ namespace Compressed.Faulty
             using var buffer = new MemoryStream();
             await using (var zip = new GZipStream(buffer, CompressionLevel.Fastest, leaveOpen: true))
                 await zip.WriteAsync(page[0].Data); // MT1008
-            byte[] body = buffer.ToArray(); // MT1007
-            await peer.WriteAsync(body);
+            byte[] body = buffer.ToArray();
+            await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -102,10 +102,10 @@ namespace BinaryWriterInHelper.Faulty
             using var buffer = new MemoryStream();
             using var writer = new BinaryWriter(buffer);
             Append(writer, page[0]);
-            await peer.WriteAsync(buffer.GetBuffer());
+            await peer.WriteAsync(buffer.GetBuffer()); // MT1010
         }
 
-        private static void Append(BinaryWriter writer, LogEntry entry) => writer.Write(entry.Data.Span); // MT1007
+        private static void Append(BinaryWriter writer, LogEntry entry) => writer.Write(entry.Data.Span);
     }
 }
 
@@ -136,8 +136,8 @@ namespace Serialized.Faulty
         {
             using var page = cache.CopyRange(1, 9);
             trace.Report(page);
-            byte[] body = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(new { page[0].Data }); // MT1007
-            await peer.WriteAsync(body);
+            byte[] body = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(new { page[0].Data });
+            await peer.WriteAsync(body); // MT1010
         }
     }
 }
@@ -166,8 +166,8 @@ namespace UpperLimitIsReserved.Undecided
             trace.Report(page);
             using var room = await trace.ReserveAsync(65536);
             var body = new MemoryStream();
-            new BinaryWriter(body).Write(page[0].Data.Span); // MT5001
-            await peer.WriteAsync(body.GetBuffer());
+            new BinaryWriter(body).Write(page[0].Data.Span);
+            await peer.WriteAsync(body.GetBuffer()); // MT5001
         }
     }
 }

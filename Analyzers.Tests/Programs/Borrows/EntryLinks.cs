@@ -91,12 +91,12 @@ namespace ReaderKeepsLinkedEntry.Faulty
 
     public sealed class Viewer(ICache<Page> cache)
     {
-        public Page? Last { get; private set; }
+        public Page? Last { get; private set; } // MT1010
 
         public void Show(int id)
         {
             if (cache.TryGet(id, out var found))
-                Last = found; // MT1007
+                Last = found;
         }
     }
 }
@@ -117,11 +117,11 @@ namespace LendingWrapperKeepsEntry.Faulty
 
     public sealed class Reader(ICache<Page> cache)
     {
-        public Page? Last { get; private set; }
+        public Page? Last { get; private set; } // MT1010
 
         [LendsMemory]
         public Page? Find(int id) => cache.TryGet(id, out var page) ? page : null;
 
-        public void Note(int id) => Last = Find(id); // MT1007
+        public void Note(int id) => Last = Find(id);
     }
 }

@@ -8,13 +8,13 @@ namespace HeaderByteBeforeThePayload.Faulty
                 return;
             var frame = new byte[1 + entry.Data.Length];
             Write(entry, frame);
-            await peer.WriteAsync(frame);
+            await peer.WriteAsync(frame); // MT1010
         }
 
         private static void Write(LogEntry entry, Span<byte> target)
         {
             target[0] = (byte)entry.Type;
-            entry.Data.Span.CopyTo(target[1..]); // MT1007
+            entry.Data.Span.CopyTo(target[1..]);
         }
     }
 }
@@ -50,9 +50,9 @@ namespace TrailerByteAfterThePayload.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var frame = new byte[entry.Data.Length + 1];
-            entry.Data.CopyTo(frame); // MT1007
+            entry.Data.CopyTo(frame);
             frame[^1] = 10;
-            await peer.WriteAsync(frame);
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -85,8 +85,8 @@ namespace HeaderIsFilledInALoop.Faulty
             var frame = new byte[8 + entry.Data.Length];
             for (var i = 0; i < 8; i++)
                 frame[i] = (byte)(index >> (8 * i));
-            entry.Data.CopyTo(frame.AsMemory(8)); // MT1007
-            await peer.WriteAsync(frame);
+            entry.Data.CopyTo(frame.AsMemory(8));
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -118,8 +118,8 @@ namespace HelperMakesTheArray.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var frame = Allocate(entry.Data.Length);
-            entry.Data.CopyTo(frame); // MT1007
-            await peer.WriteAsync(frame);
+            entry.Data.CopyTo(frame);
+            await peer.WriteAsync(frame); // MT1010
         }
 
         private static byte[] Allocate(int length) => new byte[length + 4];
@@ -153,9 +153,9 @@ namespace RecordHoldsTheArray.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var packet = new Packet(index, new byte[entry.Data.Length]);
-            entry.Data.CopyTo(packet.Body); // MT1007
+            entry.Data.CopyTo(packet.Body);
             var frame = packet.Body;
-            await peer.WriteAsync(frame);
+            await peer.WriteAsync(frame); // MT1010
         }
 
         private sealed record Packet(long Index, byte[] Body);
@@ -191,8 +191,8 @@ namespace PayloadIsMaskedByteByByte.Faulty
                 return;
             var frame = new byte[entry.Data.Length];
             for (var i = 0; i < frame.Length; i++)
-                frame[i] = (byte)(entry.Data.Span[i] ^ 7); // MT1007
-            await peer.WriteAsync(frame);
+                frame[i] = (byte)(entry.Data.Span[i] ^ 7);
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -223,8 +223,8 @@ namespace PayloadIsEncrypted.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             using var cipher = System.Security.Cryptography.Aes.Create();
-            var frame = cipher.EncryptCbc(entry.Data.Span, cipher.IV); // MT1007
-            await peer.WriteAsync(frame);
+            var frame = cipher.EncryptCbc(entry.Data.Span, cipher.IV);
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -249,14 +249,14 @@ namespace PayloadGoesToAListOfBytes.Faulty
 {
     public sealed class Recorder(EntryCache cache)
     {
-        public List<byte>? Last { get; private set; }
+        public List<byte>? Last { get; private set; } // MT1010
 
         public void Record(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var bytes = new List<byte> { 1, 2 };
-            bytes.AddRange(entry.Data.Span); // MT1007
+            bytes.AddRange(entry.Data.Span);
             Last = bytes;
         }
     }
@@ -266,16 +266,16 @@ namespace PayloadIsKeptInALongerString.Faulty
 {
     public sealed class Status(EntryCache cache)
     {
-        public string? Joined { get; private set; }
+        public string? Joined { get; private set; } // MT1010
 
-        public string? Trimmed { get; private set; }
+        public string? Trimmed { get; private set; } // MT1010
 
         public void Join(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var text = Convert.ToBase64String(entry.Data.Span); // MT1008
-            Joined = $"{index}: {text}"; // MT1007
+            Joined = $"{index}: {text}";
         }
 
         public void Trim(long index)
@@ -283,7 +283,7 @@ namespace PayloadIsKeptInALongerString.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             var text = System.Text.Encoding.UTF8.GetString(entry.Data.Span); // MT1008
-            Trimmed = text.Trim(); // MT1007
+            Trimmed = text.Trim();
         }
     }
 }
@@ -330,8 +330,8 @@ namespace RangeOfALentArray.Faulty
     {
         public async Task SendAsync(string key, int offset)
         {
-            var frame = store.Peek(key)[offset..]; // MT1007
-            await peer.WriteAsync(frame);
+            var frame = store.Peek(key)[offset..];
+            await peer.WriteAsync(frame); // MT1010
         }
 
         public async Task SendHeaderAsync(string key) => await peer.WriteAsync(store.Peek(key)[..8]);
@@ -371,8 +371,8 @@ namespace CloneOfALentArray.Faulty
     {
         public async Task SendAsync(string key, int offset)
         {
-            var frame = (byte[])store.Peek(key).Clone(); // MT1007
-            await peer.WriteAsync(frame);
+            var frame = (byte[])store.Peek(key).Clone();
+            await peer.WriteAsync(frame); // MT1010
         }
 
         public async Task SendHeaderAsync(string key) => await peer.WriteAsync(store.Peek(key)[..8]);

@@ -36,7 +36,7 @@ namespace ReadAfterAwait.Faulty
         public async Task WriteAsync(long index, Stream target)
         {
             cache.TryGetEntry(index, out var entry);
-            await target.FlushAsync(); // MT1007
+            await target.FlushAsync(); // MT1010
             target.Write(entry.Data.Span);
         }
     }
@@ -49,7 +49,7 @@ namespace SliceInAwaitedCall.Faulty
         public async Task WriteAsync(long index, Stream target)
         {
             if (cache.TryGetEntry(index, out var entry))
-                await target.WriteAsync(entry.Data[4..]).ConfigureAwait(false); // MT1007
+                await target.WriteAsync(entry.Data[4..]).ConfigureAwait(false); // MT1010
         }
     }
 }
@@ -61,7 +61,7 @@ namespace WrittenToChannel.Faulty
         public void Post(long index, ChannelWriter<LogEntry> output)
         {
             if (cache.TryGetEntry(index, out var entry))
-                output.TryWrite(entry); // MT1007
+                output.TryWrite(entry); // MT1010
         }
     }
 }
@@ -70,12 +70,12 @@ namespace TupleInDictionary.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        private readonly Dictionary<long, (long Term, ReadOnlyMemory<byte> Data)> _seen = [];
+        private readonly Dictionary<long, (long Term, ReadOnlyMemory<byte> Data)> _seen = []; // MT1010
 
         public void Note(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _seen[index] = (entry.Term, entry.Data.Slice(1)); // MT1007
+                _seen[index] = (entry.Term, entry.Data.Slice(1));
         }
     }
 }
@@ -98,14 +98,14 @@ namespace ListInDictionary.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        private readonly Dictionary<int, List<LogEntry>> _byPeer = [];
+        private readonly Dictionary<int, List<LogEntry>> _byPeer = []; // MT1010
 
         public void Note(int peer, long index)
         {
             if (!_byPeer.TryGetValue(peer, out var list))
                 _byPeer[peer] = list = [];
             if (cache.TryGetEntry(index, out var entry))
-                list.Add(entry); // MT1007
+                list.Add(entry);
         }
     }
 }
@@ -114,12 +114,12 @@ namespace StoredInRing.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        private readonly LogEntry[] _recent = new LogEntry[64];
+        private readonly LogEntry[] _recent = new LogEntry[64]; // MT1010
 
         public void Note(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _recent[index % 64] = entry; // MT1007
+                _recent[index % 64] = entry;
         }
     }
 }
@@ -128,9 +128,9 @@ namespace OutArgumentIsField.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        private static LogEntry s_last;
+        private static LogEntry s_last; // MT1010
 
-        public void Note(long index) => cache.TryGetEntry(index, out s_last); // MT1007
+        public void Note(long index) => cache.TryGetEntry(index, out s_last);
     }
 }
 
@@ -138,7 +138,7 @@ namespace ScratchListIsCleared.Correct
 {
     public sealed class Reader(EntryCache cache)
     {
-        private readonly List<LogEntry> _scratch = [];
+        private readonly List<LogEntry> _scratch = []; // MT5001
 
         public void Send(long index, Action<IReadOnlyList<LogEntry>> send)
         {
@@ -200,12 +200,12 @@ namespace CallerOfLendingMemberKeepsIt.Faulty
 {
     public sealed class Reader(EntryCache cache)
     {
-        public LogEntry Last { get; private set; }
+        public LogEntry Last { get; private set; } // MT1010
 
         [LendsMemory]
         public LogEntry Find(long index) => cache.TryGetEntry(index, out var entry) ? entry : default;
 
-        public void Note(long index) => Last = Find(index); // MT1007
+        public void Note(long index) => Last = Find(index);
     }
 }
 
@@ -230,12 +230,12 @@ namespace HelperFillsLocalList.Correct
 
 namespace MessageInQueue.Faulty
 {
-    public sealed class Reader(EntryCache cache, ConcurrentQueue<Message> outbox)
+    public sealed class Reader(EntryCache cache, ConcurrentQueue<Message> outbox) // MT1010
     {
         public void Send(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                outbox.Enqueue(new Message(entry.Term, entry.Data)); // MT1007
+                outbox.Enqueue(new Message(entry.Term, entry.Data));
         }
     }
 
@@ -244,12 +244,12 @@ namespace MessageInQueue.Faulty
 
 namespace CapturedByStoredDelegate.Faulty
 {
-    public sealed class Reader(EntryCache cache, List<Action> retries)
+    public sealed class Reader(EntryCache cache, List<Action> retries) // MT1010
     {
         public void Send(long index, Stream target)
         {
             if (cache.TryGetEntry(index, out var entry))
-                retries.Add(() => target.Write(entry.Data.Span)); // MT1007
+                retries.Add(() => target.Write(entry.Data.Span));
         }
     }
 }
@@ -284,9 +284,9 @@ namespace OwnCacheType.Faulty
 {
     public sealed class Reader(IPages pages)
     {
-        private ReadOnlyMemory<byte> _header;
+        private ReadOnlyMemory<byte> _header; // MT1010
 
-        public void Open() => _header = pages[0][..16]; // MT1007
+        public void Open() => _header = pages[0][..16];
     }
 
     public interface IPages
@@ -300,12 +300,12 @@ namespace PayloadInNewEntry.Faulty
 {
     public sealed class Rewriter(EntryCache cache)
     {
-        private readonly List<LogEntry> _rewritten = [];
+        private readonly List<LogEntry> _rewritten = []; // MT1010
 
         public void Rewrite(long index, long term)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _rewritten.Add(new LogEntry(index, term, entry.Type, entry.Data)); // MT1007
+                _rewritten.Add(new LogEntry(index, term, entry.Type, entry.Data));
         }
     }
 }

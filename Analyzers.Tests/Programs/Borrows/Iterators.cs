@@ -36,7 +36,7 @@ namespace RowIsReadAfterAnAwait.Faulty
             int sum = 0;
             await foreach (var row in table.Scan())
             {
-                await Task.Yield(); // MT1007
+                await Task.Yield(); // MT1010
                 sum += row.Span[0];
             }
             return sum;
@@ -58,7 +58,7 @@ namespace RowIsReadInTheNextIteration.Faulty
         {
             int sum = 0;
             ReadOnlyMemory<byte> last = default;
-            await foreach (var row in table.Scan()) // MT1007
+            await foreach (var row in table.Scan()) // MT1010
             {
                 sum += last.Span.SequenceCompareTo(row.Span);
                 last = row;
@@ -153,7 +153,7 @@ namespace ConsumerAwaitsBetweenRows.Faulty
             foreach (var row in Format.Rows(blocks.Get()))
             {
                 sum += row.Span[0];
-                await Task.Yield(); // MT1007
+                await Task.Yield(); // MT1010
             }
             return sum;
         }
@@ -179,8 +179,8 @@ namespace IteratorIsStored.Faulty
 
     public class Reader(IBlocks blocks)
     {
-        private IEnumerable<ReadOnlyMemory<byte>>? _rows;
+        private IEnumerable<ReadOnlyMemory<byte>>? _rows; // MT1010
 
-        public void Open() => _rows = Format.Rows(blocks.Get()); // MT1007
+        public void Open() => _rows = Format.Rows(blocks.Get());
     }
 }

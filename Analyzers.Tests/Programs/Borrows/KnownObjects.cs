@@ -47,7 +47,7 @@ namespace FieldMayGetAnotherImplementation.Faulty
 
     public sealed class Tape : ITarget
     {
-        ReadOnlyMemory<byte> _last;
+        ReadOnlyMemory<byte> _last; // MT1010
 
         public void Put(ReadOnlyMemory<byte> data) => _last = data;
     }
@@ -61,7 +61,7 @@ namespace FieldMayGetAnotherImplementation.Faulty
         public void Read()
         {
             if (cache.TryGetEntry(1, out var entry))
-                _target.Put(entry.Data); // MT1007
+                _target.Put(entry.Data);
         }
     }
 }
@@ -82,7 +82,7 @@ namespace FieldIsExchanged.Faulty
 
     public sealed class Tape : ITarget
     {
-        ReadOnlyMemory<byte> _last;
+        ReadOnlyMemory<byte> _last; // MT1010
 
         public void Put(ReadOnlyMemory<byte> data) => _last = data;
     }
@@ -96,7 +96,7 @@ namespace FieldIsExchanged.Faulty
         public void Read()
         {
             if (cache.TryGetEntry(1, out var entry))
-                _target.Put(entry.Data); // MT1007
+                _target.Put(entry.Data);
         }
     }
 }
@@ -105,12 +105,12 @@ namespace StreamInFieldHasOnlyACapacity.Faulty
 {
     public class Reader(EntryCache cache)
     {
-        readonly MemoryStream _page = new(512);
+        readonly MemoryStream _page = new(512); // MT1010
 
         public void Read()
         {
             if (cache.TryGetEntry(1, out var entry))
-                _page.Write(entry.Data.Span); // MT1007
+                _page.Write(entry.Data.Span);
         }
     }
 }
@@ -149,12 +149,12 @@ namespace PrefixOfAnyLength.Faulty
 {
     public class Reader(EntryCache cache)
     {
-        byte[]? _start;
+        byte[]? _start; // MT1010
 
         public void Read(int limit)
         {
             if (cache.TryGetEntry(1, out var entry))
-                _start = entry.Data.Slice(0, Math.Min(entry.Data.Length, limit)).ToArray(); // MT1007
+                _start = entry.Data.Slice(0, Math.Min(entry.Data.Length, limit)).ToArray();
         }
     }
 }

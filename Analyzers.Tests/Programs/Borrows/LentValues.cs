@@ -40,7 +40,7 @@ namespace ResultOfConfiguredTaskIsHeld.Faulty
         public async Task SendAsync(Stream peer)
         {
             var page = await pages.GetAsync(1).ConfigureAwait(false);
-            await peer.WriteAsync(page).ConfigureAwait(false); // MT1007
+            await peer.WriteAsync(page).ConfigureAwait(false); // MT1010
         }
     }
 }
@@ -77,12 +77,12 @@ namespace StructWithAddressIsStored.Faulty
 
     public sealed class Viewer(ICache<Block> cache)
     {
-        public Block Last { get; private set; }
+        public Block Last { get; private set; } // MT1010
 
         public void Show(int id)
         {
             if (cache.TryGet(id, out var found))
-                Last = found; // MT1007
+                Last = found;
         }
     }
 }
@@ -119,12 +119,12 @@ namespace ArrayOfStructsIsStored.Faulty
 
     public sealed class Viewer(ICache<Sample[]> cache)
     {
-        public Sample[]? Last { get; private set; }
+        public Sample[]? Last { get; private set; } // MT1010
 
         public void Show(int id)
         {
             if (cache.TryGet(id, out var found))
-                Last = found; // MT1007
+                Last = found;
         }
     }
 }
@@ -157,12 +157,12 @@ namespace ArrayOfBuffersIsStored.Faulty
 
     public sealed class Viewer(ICache<byte[][]> cache)
     {
-        public byte[][]? Last { get; private set; }
+        public byte[][]? Last { get; private set; } // MT1010
 
         public void Show(int id)
         {
             if (cache.TryGet(id, out var found))
-                Last = found; // MT1007
+                Last = found;
         }
     }
 }

@@ -187,7 +187,7 @@ namespace HelperPassesABorrowToAKeepingSink.Faulty
 
     public sealed class RecentSink : ISink
     {
-        private readonly List<LogEntry> _recent = [];
+        private readonly List<LogEntry> _recent = []; // MT1010
 
         public void Write(LogEntry entry) => _recent.Add(entry);
     }
@@ -197,7 +197,7 @@ namespace HelperPassesABorrowToAKeepingSink.Faulty
         public void Ship(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                Forward(entry); // MT1007
+                Forward(entry);
         }
 
         private void Forward(LogEntry entry) => sink.Write(entry);

@@ -33,7 +33,7 @@ namespace StreamComesFromALocal.Faulty
 
     public sealed class Pager
     {
-        private readonly MemoryStream _stream;
+        private readonly MemoryStream _stream; // MT1010
 
         public Pager(byte[] page)
         {
@@ -43,7 +43,7 @@ namespace StreamComesFromALocal.Faulty
 
         public void Fill(ICache cache, int id)
         {
-            _stream.Write(cache.Get(id)); // MT1007
+            _stream.Write(cache.Get(id));
         }
     }
 }
@@ -69,7 +69,7 @@ namespace SubtypeIsKept.Correct
         public void Check(int id)
         {
             if (cache.Get(id) is Missing missing)
-                _misses.Add(missing); // MT5001
+                _misses.Add(missing);
         }
     }
 }
@@ -90,12 +90,12 @@ namespace SubtypeIsKept.Faulty
 
     public sealed class Misses(ICache cache)
     {
-        private readonly List<Missing> _misses = [];
+        private readonly List<Missing> _misses = []; // MT1010
 
         public void Check(int id)
         {
             if (cache.Get(id) is Missing missing)
-                _misses.Add(missing); // MT1007
+                _misses.Add(missing);
         }
     }
 }
@@ -129,7 +129,7 @@ namespace SwitchMeasuresEachSubtype.Correct
         {
             IEntry entry = cache.Get(id);
             trace.Add(Size(entry));
-            _kept.Enqueue(entry); // MT5001
+            _kept.Enqueue(entry);
         }
 
         public void Drop() => trace.Subtract(Size(_kept.Dequeue()));
@@ -152,7 +152,7 @@ namespace SwitchMeasuresEachSubtype.Faulty
 
     public sealed class Shelf(ICache cache, MemoryTrace trace)
     {
-        private readonly Queue<IEntry> _kept = new();
+        private readonly Queue<IEntry> _kept = new(); // MT1010
 
         private static long Size(IEntry e) =>
             e switch
@@ -165,7 +165,7 @@ namespace SwitchMeasuresEachSubtype.Faulty
         {
             IEntry entry = cache.Get(id);
             trace.Add(16); // MT5001
-            _kept.Enqueue(entry); // MT1007
+            _kept.Enqueue(entry);
         }
 
         public void Drop() => trace.Subtract(Size(_kept.Dequeue()));
@@ -211,7 +211,7 @@ namespace WrapperIsCountedByItsLength.Correct
         {
             Stream view = new View(cache.Open(id));
             trace.Add(view.Length);
-            _open.Enqueue(view); // MT5001
+            _open.Enqueue(view);
         }
 
         public void Close() => trace.Subtract(_open.Dequeue().Length);
@@ -251,13 +251,13 @@ namespace WrapperIsCountedByItsLength.Faulty
 
     public sealed class Readers(ICache cache, MemoryTrace trace)
     {
-        private readonly Queue<Stream> _open = new();
+        private readonly Queue<Stream> _open = new(); // MT5001
 
         public void Open(int id)
         {
             Stream view = new View(cache.Open(id));
             trace.Add(id); // MT5001
-            _open.Enqueue(view); // MT1007
+            _open.Enqueue(view);
         }
 
         public void Close() => trace.Subtract(_open.Dequeue().Length);
@@ -279,7 +279,7 @@ namespace WaiterGetsTheBorrow.Correct
         public void Answer(int id)
         {
             if (_waiters.Remove(id, out var waiter))
-                waiter.SetResult(cache.Get(id)); // MT5001
+                waiter.SetResult(cache.Get(id));
         }
     }
 }
@@ -294,12 +294,12 @@ namespace WaiterGetsTheBorrow.Faulty
 
     public sealed class Worker(ICache cache)
     {
-        private readonly Dictionary<int, TaskCompletionSource<byte[]>> _waiters = [];
+        private readonly Dictionary<int, TaskCompletionSource<byte[]>> _waiters = []; // MT1010
 
         public void Answer(int id)
         {
             if (_waiters.TryGetValue(id, out var waiter))
-                waiter.SetResult(cache.Get(id)); // MT1007
+                waiter.SetResult(cache.Get(id));
         }
     }
 }
@@ -331,7 +331,7 @@ namespace EnumeratorHasCurrentBorrow.Correct
 
         public bool MoveNext()
         {
-            _current = _next < keys.Length ? cache.Get(keys[_next++]) : null; // MT5001
+            _current = _next < keys.Length ? cache.Get(keys[_next++]) : null;
             return _current is not null;
         }
 
@@ -358,7 +358,7 @@ namespace EnumeratorHasCurrentBorrow.Faulty
 
     public sealed class Cursor(ICache cache, string[] keys) : IEnumerator<Entry>
     {
-        private readonly List<Entry> _seen = [];
+        private readonly List<Entry> _seen = []; // MT1010
         private int _next;
 
         private Entry? _current;
@@ -369,7 +369,7 @@ namespace EnumeratorHasCurrentBorrow.Faulty
 
         public bool MoveNext()
         {
-            _seen.Add(cache.Get(keys[_next++])); // MT1007
+            _seen.Add(cache.Get(keys[_next++]));
             return _current is not null;
         }
 
@@ -394,12 +394,12 @@ namespace PooledObjectGetsTheBorrow.Faulty
 
     public sealed class Sender(ICache cache)
     {
-        private readonly Stack<Packet> _free = new();
+        private readonly Stack<Packet> _free = new(); // MT1010
 
         public void Send(int id, Stream output)
         {
             var packet = _free.Pop();
-            packet.Body = cache.Get(id); // MT1007
+            packet.Body = cache.Get(id);
             output.Write(packet.Body);
             _free.Push(packet);
         }

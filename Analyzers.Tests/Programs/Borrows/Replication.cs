@@ -14,7 +14,7 @@ namespace EntriesHeldAcrossAwait.Faulty
             var entries = new List<LogEntry>();
             for (long index = first; index < end && cache.TryGetEntry(index, out var entry); index++)
                 entries.Add(entry);
-            await peer.AppendAsync(entries); // MT1007
+            await peer.AppendAsync(entries); // MT1010
         }
     }
 }
@@ -70,7 +70,7 @@ namespace EntryKeptInField.Faulty
 {
     public sealed class ConfigWatcher(EntryCache cache, MemoryTrace trace) : IDisposable
     {
-        private LogEntry _pending;
+        private LogEntry _pending; // MT1010
 
         public MemoryTrace Trace => trace;
         public ReadOnlyMemory<byte> Pending => _pending.Data;
@@ -78,7 +78,7 @@ namespace EntryKeptInField.Faulty
         public void Proposed(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _pending = entry; // MT1007
+                _pending = entry;
         }
 
         public void Dispose() { }
@@ -152,8 +152,8 @@ namespace PayloadCopiedToArray.Faulty
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return false;
-            byte[] payload = entry.Data.ToArray(); // MT1007
-            await upload(payload);
+            byte[] payload = entry.Data.ToArray();
+            await upload(payload); // MT1010
             return true;
         }
     }

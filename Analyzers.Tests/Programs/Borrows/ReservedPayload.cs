@@ -12,7 +12,7 @@ namespace CopyIsSentAfterItsReservation.Faulty
                 frame = entry.Data.ToArray();
             }
 
-            await peer.WriteAsync(frame); // MT1007
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -44,7 +44,7 @@ namespace SendOutlivesTheReservation.Faulty
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             using var room = await trace.ReserveAsync(entry.Data.Length);
-            _ = peer.WriteAsync(entry.Data.ToArray()); // MT1007
+            _ = peer.WriteAsync(entry.Data.ToArray()); // MT1010
         }
     }
 }
@@ -67,14 +67,14 @@ namespace CopyStaysInAQueue.Faulty
 {
     public sealed class Sender(EntryCache cache, MemoryTrace trace, Stream peer)
     {
-        private readonly Queue<byte[]> _sent = [];
+        private readonly Queue<byte[]> _sent = []; // MT1010
 
         public async Task SendAsync(long index)
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
             using var room = await trace.ReserveAsync(entry.Data.Length);
-            var frame = entry.Data.ToArray(); // MT1007
+            var frame = entry.Data.ToArray();
             await peer.WriteAsync(frame);
             _sent.Enqueue(frame);
         }
@@ -113,8 +113,8 @@ namespace RefusalExcusesOneKindOfEntry.Faulty
             using (room)
             {
                 var frame = new byte[size];
-                entry.Data.CopyTo(frame); // MT1007
-                await peer.WriteAsync(frame);
+                entry.Data.CopyTo(frame);
+                await peer.WriteAsync(frame); // MT1010
             }
         }
     }
@@ -145,7 +145,7 @@ namespace OthersCountTheCopyAfterItsReservation.Correct
 {
     public sealed class Reader(EntryCache cache, MemoryTrace trace, Stream peer)
     {
-        private readonly MemoryStream _scratch = new();
+        private readonly MemoryStream _scratch = new(); // MT5001
 
         [TracksMemory]
         public async Task<byte[]?> ReadAsync(long index)
@@ -198,11 +198,11 @@ namespace LengthsAreSummedInAnEarlierPass.Faulty
             foreach (var key in keys)
             {
                 var value = store.Peek(key);
-                value.CopyTo(frame.AsMemory(offset)); // MT1007
+                value.CopyTo(frame.AsMemory(offset));
                 offset += value.Length;
             }
 
-            await peer.WriteAsync(frame);
+            await peer.WriteAsync(frame); // MT1010
         }
     }
 }
@@ -246,7 +246,7 @@ namespace TestedLimitIsCounted.Faulty
             trace.Add(4096);
             try
             {
-                await peer.WriteAsync(entry.Data.ToArray()); // MT1007
+                await peer.WriteAsync(entry.Data.ToArray()); // MT5001
             }
             finally
             {
@@ -267,7 +267,7 @@ namespace TestedLimitIsCounted.Correct
             trace.Add(4096);
             try
             {
-                await peer.WriteAsync(entry.Data.ToArray());
+                await peer.WriteAsync(entry.Data.ToArray()); // MT5001
             }
             finally
             {

@@ -42,9 +42,9 @@ namespace KeptThroughInterface.Faulty
 
     internal sealed class Viewer(ISource source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.Open(1); // MT1007
+        public void Show() => Last = source.Open(1);
     }
 }
 
@@ -68,9 +68,9 @@ namespace CopyKeptThroughInterface.Faulty
 
     internal sealed class Viewer(ISource source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.Open(1).ToArray(); // MT1007
+        public void Show() => Last = source.Open(1).ToArray();
     }
 }
 
@@ -99,9 +99,9 @@ namespace KeptThroughDecorator.Faulty
 
     internal sealed class Viewer(Shifted source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.Open(1); // MT1007
+        public void Show() => Last = source.Open(1);
     }
 }
 
@@ -139,9 +139,9 @@ namespace KeptFromPublicWrapper.Faulty
 
     internal sealed class Viewer(Source source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.Open(1); // MT1007
+        public void Show() => Last = source.Open(1);
     }
 }
 
@@ -165,9 +165,9 @@ namespace KeptFromProperty.Faulty
 
     internal sealed class Viewer(ISource source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.First; // MT1007
+        public void Show() => Last = source.First;
     }
 }
 
@@ -195,9 +195,9 @@ namespace KeptFromOutParameter.Faulty
 
     internal sealed class Viewer(ISource source)
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = source.TryOpen(out var page) ? page : null; // MT1007
+        public void Show() => Last = source.TryOpen(out var page) ? page : null;
     }
 }
 
@@ -211,9 +211,9 @@ namespace KeptByBaseClass.Faulty
 
     internal class Viewer
     {
-        public byte[]? Last { get; private set; }
+        public byte[]? Last { get; private set; } // MT1010
 
-        public void Show() => Last = Open(); // MT1007
+        public void Show() => Last = Open();
 
         protected virtual byte[] Open() => [];
     }
@@ -251,7 +251,7 @@ namespace HeldFromAsyncWrapper.Faulty
         public async Task SendAsync(Stream peer)
         {
             var page = await source.OpenAsync().ConfigureAwait(false);
-            await peer.WriteAsync(page); // MT1007
+            await peer.WriteAsync(page); // MT1010
         }
     }
 }

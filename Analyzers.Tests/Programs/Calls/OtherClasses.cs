@@ -135,7 +135,7 @@ namespace HelperClassKeepsAnEntry.Faulty
 {
     sealed class Recent
     {
-        private LogEntry _last;
+        private LogEntry _last; // MT1010
 
         internal long Index => _last.Index;
 
@@ -149,7 +149,7 @@ namespace HelperClassKeepsAnEntry.Faulty
         public void Run(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                _recent.Remember(entry); // MT1007
+                _recent.Remember(entry);
         }
     }
 }

@@ -110,7 +110,7 @@ namespace ObserverThatKeepsIsNotListed.Undecided
         {
             if (!cache.TryGetEntry(index, out var entry))
                 return;
-            foreach (var observer in _observers) // MT5001
+            foreach (var observer in _observers)
                 observer.See(entry);
         }
     }
@@ -291,7 +291,7 @@ namespace OneQueueIsNotUnderstood.Faulty
         public void Enqueue(T item)
         {
             _items.Enqueue(item);
-            _bytes += sizeOf(item);
+            _bytes += sizeOf(item); // MT5001
         }
 
         public void Drop() => _bytes -= sizeOf(_items.Dequeue());
@@ -300,13 +300,13 @@ namespace OneQueueIsNotUnderstood.Faulty
     public sealed class Link(EntryCache cache)
     {
         private readonly SizedQueue<byte[]> _normal = new(frame => frame.Length);
-        private readonly Queue<byte[]> _urgent = new();
+        private readonly Queue<byte[]> _urgent = new(); // MT1010
 
         public void Post(bool isUrgent)
         {
             if (!cache.TryGetEntry(1, out var entry))
                 return;
-            var frame = entry.Data.ToArray(); // MT1007
+            var frame = entry.Data.ToArray();
             if (isUrgent)
                 _urgent.Enqueue(frame);
             else

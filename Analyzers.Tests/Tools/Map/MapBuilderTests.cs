@@ -136,7 +136,7 @@ public sealed class MapBuilderTests
     }
 
     [Fact]
-    public async Task StoreThatACheckShowsAsAKeptBorrow_IsUncounted()
+    public async Task BorrowInASecondTier_IsUncounted_AsInACheck()
     {
         var project = Load(
             HolderRun.Cache
@@ -150,7 +150,7 @@ public sealed class MapBuilderTests
                 """
         );
 
-        Assert.Equal("MT1007", Assert.Single((await TargetResult.CheckAsync(project)).Findings).Rule.Id);
+        Assert.Equal("MT1010", Assert.Single((await TargetResult.CheckAsync(project)).Findings).Rule.Id);
         Assert.Equal(MapState.Uncounted, Assert.Single(MapOf(project).Caches.SelectMany(cache => cache.Holders)).State);
     }
 
@@ -173,11 +173,11 @@ public sealed class MapBuilderTests
 
     [Theory]
     [InlineData("", "uncounted")]
-    [InlineData("""[System.Diagnostics.CodeAnalysis.SuppressMessage("", "MT1007")]""", "accepted")]
-    public void SuppressedMT1007_AcceptsItsHolder(string attribute, string state)
+    [InlineData("""[System.Diagnostics.CodeAnalysis.SuppressMessage("", "MT1010")]""", "accepted")]
+    public void Suppression_AcceptsItsHolder(string attribute, string state)
     {
         var source =
-            $"public class Reader(ICache cache) {{ byte[]? _last; {attribute} public void Read() => _last = cache.Bytes(1); }}";
+            $"public class Reader(ICache cache) {{ {attribute} byte[]? _last; public void Read() => _last = cache.Bytes(1); }}";
         Assert.Equal($"1 cache, 1 holder: 1 {state}.", MapOf(Load(HolderRun.Cache + source)).Summary);
     }
 

@@ -19,6 +19,11 @@ internal static class Bodies
 
     extension(SyntaxNode function)
     {
+        /// <summary>Its code, without that of the lambdas and local functions in it.</summary>
+        public IEnumerable<SyntaxNode> OwnNodes => function.DescendantNodes(outer => outer == function || outer is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax));
+
+        public bool IsIterator => function.OwnNodes.OfType<YieldStatementSyntax>().Any();
+
         /// <summary>The one expression that a method, getter, property, local function or lambda gives; null where it does more.</summary>
         public ExpressionSyntax? Result => function switch
         {

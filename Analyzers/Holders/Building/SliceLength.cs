@@ -116,8 +116,19 @@ internal sealed class SliceLength(FlowFunction function, IOperation? buffer)
                             or ISwitchExpressionOperation
                             or IBinaryOperation { OperatorKind: BinaryOperatorKind.And or BinaryOperatorKind.Remainder }
                 )
+                .Where(limit => !IsMaximum(limit))
                 .SelectMany(limit => limit.Descendants())
                 .Any(part => IsSmallLimit(ConstantOf(part)));
+
+    /// <summary><c>length > 16 ? length : 16</c> passes a large value on.</summary>
+    private bool IsMaximum(IOperation choice)
+    {
+        return choice is IConditionalOperation { Condition: var test, WhenTrue: var first, WhenFalse: { } second }
+            && (ValueIfLarge(test, first) == true || ValueIfLarge(test, second) == false);
+
+        bool? ValueIfLarge(IOperation test, IOperation number) =>
+            new Comparisons(other => Code.AreAlike(other, number), IsSmallLimit).ValueOf(test);
+    }
 
     /// <summary>A large value does not get here, as after <c>if (n > 16) return;</c>, <c>if (n > 16) n = 16;</c> or <c>while (n &lt; 16) n++;</c>.</summary>
     private bool IsLimitedByTest(IOperation number)

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -9,8 +10,8 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <summary>Builds statements. Their order matters only to <see cref="Variables"/>.</summary>
 internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer, Variables variables)
 {
-    /// <summary>The collections of the enclosing <c>foreach</c> loops, which stay alive during an <c>await</c> in the body.</summary>
-    private readonly Stack<Node?> _enumerated = [];
+    /// <summary>What the enclosing <c>foreach</c> loops keep alive during an <c>await</c> in the body.</summary>
+    private readonly Stack<Node?[]> _enumerated = [];
 
     /// <summary>False for an expression, and for a statement that only runs its children in order.</summary>
     public bool TryBuild(IOperation operation)
@@ -18,10 +19,9 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         switch (operation)
         {
             case IVariableDeclaratorOperation declarator:
-                // A struct without an initializer can be filled field by field.
-                var blank = declarator.Symbol.Type.IsValueType
-                    ? writer.Value(declarator.Symbol.Type, Allocation.New)
-                    : null;
+                // A struct without an initializer can be filled field by field, and so can an exception that is caught.
+                var isFilledLater = declarator.Symbol.Type.IsValueType || declarator.Parent is ICatchClauseOperation;
+                var blank = isFilledLater ? writer.Value(declarator.Symbol.Type, Allocation.New) : null;
                 member.Places.Assign(
                     declarator,
                     declarator.Initializer is { } start ? member.Evaluate(start.Value) : blank
@@ -77,7 +77,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     private Node HoldVariables(IOperation operation, Node? task)
     {
         var wait = writer.Sink(SinkKind.Await, task: task);
-        writer.LinkAll(_enumerated.Where(collection => collection?.Function == writer.Function), wait);
+        writer.LinkAll(_enumerated.SelectMany(kept => kept).Where(value => value?.Function == writer.Function), wait);
 
         // A lazy sequence may be the one that the loop waits for, which has no element yet.
         foreach (var live in variables.LiveAfter(operation))
@@ -117,11 +117,17 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         var elements = member.Calls.Unwrap(collection, info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod);
         member.Places.Assign(loop.LoopControlVariable, member.Places.ElementOf(elements, info.ElementType));
 
-        // A lazy sequence has only its current element.
-        _enumerated.Push(collection?.Shape.IsLazy == true ? null : collection);
+        _enumerated.Push(collection?.Shape.IsLazy == true ? ArgumentsOfIterator(collection) : [collection]);
         member.Evaluate(loop.Body);
         _enumerated.Pop();
     }
+
+    /// <summary>A lazy sequence has only its current element, and what its iterator was given.</summary>
+    private static Node?[] ArgumentsOfIterator(Node sequence) =>
+        sequence.ResultOf?.Call is { Method.DeclaringSyntaxReferences: [var declaration] } call
+        && declaration.GetSyntax().IsIterator
+            ? [.. call.Arguments.Skip(1).Where(argument => argument?.Shape.IsLazy == false)]
+            : [];
 
     private void Switch(ISwitchOperation choice)
     {

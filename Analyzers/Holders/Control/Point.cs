@@ -23,6 +23,9 @@ internal sealed class Point(int block)
     /// <summary>The condition, if the flow branches here.</summary>
     public IOperation? Test { get; set; }
 
+    /// <summary>At the end of an exception filter, the one of <see cref="Next"/> at which the exception goes on.</summary>
+    public Point? Declined { get; set; }
+
     /// <summary>The last block of the loop that starts here. Zero if none does.</summary>
     public int LoopEnd { get; set; }
 

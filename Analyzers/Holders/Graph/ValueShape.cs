@@ -68,7 +68,9 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
     public bool KeepsDelegate => IsQuery || HasTag("defers");
 
     /// <summary>It may compute each element when that is asked for.</summary>
-    public bool IsLazy => type.Name is "IEnumerable" or "IAsyncEnumerable";
+    public bool IsLazy => type.Name is "IEnumerable" or "IAsyncEnumerable" or "ConfiguredCancelableAsyncEnumerable";
+
+    public bool IsEnumerator => Contracts.TypeShapes.IsEnumerator(type);
 
     /// <summary>A lazy sequence or an enumerator whose elements capture nothing. So what it captures stays behind when it is enumerated.</summary>
     public bool IsQuery =>

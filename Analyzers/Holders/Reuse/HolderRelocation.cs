@@ -43,7 +43,7 @@ internal sealed class HolderRelocation(FileEdits edits, SymbolMap symbols)
             Steps = [.. store.Steps.Select(step => step with { Syntax = Move(step.Syntax) })],
             Statements = Move(store.Statements),
             StatementsOfCopy = Move(store.StatementsOfCopy),
-            Fields = [.. store.Fields.Select(Move)],
+            DirectStatements = Move(store.DirectStatements),
             Start = Move(store.Start),
             Files = [.. store.Files.Select(edits.Latest).Distinct()],
         };

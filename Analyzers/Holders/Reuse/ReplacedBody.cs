@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Control;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -18,7 +19,8 @@ internal sealed record ReplacedBody(SyntaxNode Before, SyntaxNode After, Semanti
     /// <summary>Null if a compilation of the edited file could bind the body in another way.</summary>
     public static ReplacedBody? Of(SyntaxNode before, SyntaxNode after, SemanticModel original)
     {
-        if (SharesFlowGraph(after) || IsIterator(before) != IsIterator(after) || LeavesVariablesInScope(before))
+        // The old symbol says whether the method is an iterator, and that decides how a return is bound.
+        if (SharesFlowGraph(after) || before.IsIterator != after.IsIterator || LeavesVariablesInScope(before))
             return null;
         SemanticModel? model = null;
         var position = before.SpanStart;
@@ -56,13 +58,7 @@ internal sealed record ReplacedBody(SyntaxNode Before, SyntaxNode After, Semanti
             .Except([body])
             .Any(part => part is ConstructorInitializerSyntax or BlockSyntax or ArrowExpressionClauseSyntax);
 
-    /// <summary>The old symbol says whether the method is an iterator, and that decides how <c>return</c> is bound.</summary>
-    private static bool IsIterator(SyntaxNode body) => OwnNodesOf(body).OfType<YieldStatementSyntax>().Any();
-
     /// <summary>Roslyn binds a new expression body inside the scope of the old one, where an old <c>out var page</c> hides a field.</summary>
     private static bool LeavesVariablesInScope(SyntaxNode body) =>
-        body is ArrowExpressionClauseSyntax && OwnNodesOf(body).OfType<SingleVariableDesignationSyntax>().Any();
-
-    private static IEnumerable<SyntaxNode> OwnNodesOf(SyntaxNode body) =>
-        body.DescendantNodes(outer => outer is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax));
+        body is ArrowExpressionClauseSyntax && body.OwnNodes.OfType<SingleVariableDesignationSyntax>().Any();
 }

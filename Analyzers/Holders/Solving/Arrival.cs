@@ -34,11 +34,7 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
         && Step.History.TakeWhile(step => step.Fact.Acquisition == acquired)
             .All(step => step.Fact.Write is null && step.Node.Function == function);
 
-    /// <summary>The flow has come to its holder, which has no name. So the analysis has not stopped early.</summary>
-    public bool IsAtUnnamedHolder { get; init; }
-
-    public bool IsLimit =>
-        Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked && !IsAtUnnamedHolder;
+    public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
     /// <summary>The stored payload, without the way by which it came.</summary>
     public PayloadFact Content => Stored with { IsCopy = false, Acquisition = null, Buffer = null, MaxLength = null };
@@ -61,6 +57,9 @@ internal enum HolderKind
 
     /// <summary>A local buffer that gathers many entries.</summary>
     Buffer,
+
+    /// <summary>A collection that a caller out of sight passes in.</summary>
+    Parameter,
 
     /// <summary>Code that cannot be read, or a limit of the analysis.</summary>
     Unchecked,

@@ -15,7 +15,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     {
         var kind = KindIn(value);
         var mayBeEntry = kind == ShapeKind.Bytes || !fact.NeedsBuffer;
-        var found = Find(value, fact, kind, part => mayBeEntry && MayHave(part, kind));
+        var found = Find(value, fact, kind, part => mayBeEntry && (MayHave(part, kind) || IsNativeBlock(part)));
 
         // Of the strings in a pair, the first is the key.
         return kind == ShapeKind.Bytes ? found : found.Reverse().Take(1);
@@ -115,6 +115,14 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     private bool MayHave(ValueShape value, ShapeKind buffer) =>
         shapes.Has(value, buffer)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
+
+    /// <summary><c>record struct Block(nint Start, int Length)</c></summary>
+    private static bool IsNativeBlock(ValueShape entry) =>
+        entry.Type.IsUnmanagedType
+        && entry
+            .Type.GetMembers()
+            .OfType<IFieldSymbol>()
+            .Any(field => field.Type.SpecialType is SpecialType.System_IntPtr or SpecialType.System_UIntPtr);
 
     /// <summary><c>page.Owner</c>: the cache is no part of its entry, and neither are the devices and pools that it has.</summary>
     private bool IsCacheOf(ValueShape entry, ValueShape part) =>

@@ -112,7 +112,7 @@ internal sealed class BackgroundUseCheck : Check
     }
 
     /// <summary>A task that is returned or dropped outlives the current instruction. Other work may be over by then.</summary>
-    public static bool SurelyRunsOn(PathRun path, Obligation copy) =>
+    private static bool SurelyRunsOn(PathRun path, Obligation copy) =>
         PendingUse(path, copy) is { } call && (copy.Has(PlaceFlags.InDroppedTask) || IsReturned(path, call));
 
     private static bool IsReturned(PathRun path, Site call) =>
@@ -152,7 +152,7 @@ internal sealed class BackgroundUseCheck : Check
     }
 
     /// <summary>False for <c>{ wire.Write(data.Span); return _reply.Task; }</c>, whose task has none of the arguments.</summary>
-    public static bool MayStartWork(Callee target) =>
+    private static bool MayStartWork(Callee target) =>
         target.Body is not { IsAsync: false } body
         || body.Code.Any(step => step.Op == OpCode.Closure || MakesTask(step));
 

@@ -28,7 +28,7 @@ internal sealed class CheckSet
             new QueueCheck(),
             new ForeignValueCheck(),
             new PlainNumberCheck(),
-            new UncountedCopyCheck(),
+            new PayloadCountCheck(),
             new BorrowCheck(),
             new ViewCheck(),
             new ResizeCheck(),

@@ -29,18 +29,21 @@ internal sealed class PlainCopyCheck : Check
     }
 
     private static bool IsReservedInAdvance(State state, Symbol room) =>
-        state.IsOpenReservation(room)
-        && state[room].Obligation is { KeptPortion: null, IsContent: false }
-        && !state.Copies.Any(copy => state[copy].Obligation!.Has(ReservationFlags.Reserved));
+        state[room].Obligation is { KeptPortion: null, IsContent: false } reservation
+        && reservation.Has(AmountFlags.InAdvance)
+        && !state.IsReleased(room);
 
     /// <summary>The reservation stands for the bytes from now on, and is checked as a copy of its own.</summary>
     public override void OnReserve(PathRun path, Value amount)
     {
-        foreach (var copy in PlainCopies.MeasuredBy(path.State, amount))
-        {
-            if (path.State.Unreported(copy) != Portion.None && !path.State[copy].Obligation!.Layout.NeedsRelease)
-                Ledger.Report(path, copy, Portion.All, isNumber: false);
-        }
+        var state = path.State;
+        var measured = PlainCopies
+            .MeasuredBy(state, amount)
+            .Where(copy => state.Unreported(copy) != Portion.None && !state[copy].Obligation!.Layout.NeedsRelease)
+            .ToList();
+        measured.ForEach(copy => Ledger.Report(path, copy, Portion.All, isNumber: false));
+        foreach (var room in measured is [] ? state.CopiesIn(path.Argument(1)) : [])
+            state.Flag(room, AmountFlags.InAdvance);
     }
 
     public override void OnCall(PathRun path, UnknownCall call)
@@ -166,7 +169,7 @@ internal sealed class PlainCopyCheck : Check
         state[copy].Obligation!.Layout.IsPlain && state.OwesOnlyNumber(copy);
 
     /// <summary>Whether code that is not followed may keep or count an argument. A library may give it to a callback later.</summary>
-    public static bool MayTakeOver(PathRun path, Callee callee, int argument) =>
+    private static bool MayTakeOver(PathRun path, Callee callee, int argument) =>
         callee.Has(CalleeTraits.Stores) || HasKeepingImplementation(path, callee, argument);
 
     private static bool HasKeepingImplementation(PathRun path, Callee callee, int argument) =>

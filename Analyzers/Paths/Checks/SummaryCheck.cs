@@ -80,14 +80,14 @@ internal sealed class SummaryCheck : Check
             && newInFields.All(copy => state.Unreported(copy) == Portion.None);
         var lenders = state.Copies.Where(copy => IsOfCaller(state, copy)).ToList();
         return !leavesNothingNew || !lenders.TrueForAll(IsUnchanged) ? BorrowUse.Any
-            : lenders.Exists(copy => state[copy].Obligation!.Has(BorrowFlags.Counted)) ? BorrowUse.Counts
+            : lenders.Exists(copy => state[copy].Obligation!.Has(AmountFlags.BorrowsCounted)) ? BorrowUse.Counts
             : BorrowUse.Reads;
 
         bool IsUnchanged(Symbol copy) =>
             state[copy] is { OwnerDoubt: null, Obligation: { Kept: null, LaterUse: null, LastEvent: null } lender }
             && lender
                 .Without(CopyFlags.Exempt)
-                .Without(BorrowFlags.Counted)
+                .Without(AmountFlags.BorrowsCounted)
                 .FlagsBut(PlaceFlags.Used | PlaceFlags.OutlivesCall) == 0;
     }
 

@@ -38,11 +38,7 @@ internal sealed class ViewCheck : Check
                 // A view of the caller's buffer is judged where the caller uses it.
                 if (state[buffer].Obligation!.Origin.Depth < frame.Depth && frame.Caller!.Caller is not null)
                     continue;
-                BorrowCheck.Fail(
-                    path,
-                    buffer,
-                    new(call ?? LastJumpIn(path, frame.Function) ?? path.Site, how, RetainedBy.Caller)
-                );
+                BorrowCheck.Fail(path, buffer, new(call ?? LastJumpIn(path, frame.Function) ?? path.Site, how));
                 state.Flag(buffer, CopyFlags.Exempt);
             }
         }

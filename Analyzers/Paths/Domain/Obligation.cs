@@ -8,8 +8,6 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public CopyFlags Flags { get; init; }
     public PlaceFlags Places { get; init; }
     public AmountFlags Amounts { get; init; }
-    public BorrowFlags Borrows { get; init; }
-    public ReservationFlags Reservations { get; init; }
 
     /// <summary>The portion that an owned field takes over, if one still held the copy when it was last seen.</summary>
     public Portion? KeptPortion { get; init; }
@@ -106,12 +104,7 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public Site LossSite => RemovedAt ?? Origin.Site;
 
     /// <summary>All sets of flags in one number, for comparisons.</summary>
-    public ulong FlagsBut(PlaceFlags ignored) =>
-        (ulong)Flags
-        | (ulong)(Places & ~ignored) << 16
-        | (ulong)Amounts << 32
-        | (ulong)Borrows << 48
-        | (ulong)Reservations << 56;
+    public ulong FlagsBut(PlaceFlags ignored) => (ulong)Flags | (ulong)(Places & ~ignored) << 16 | (ulong)Amounts << 32;
 
     public bool Has(CopyFlags flags) => (Flags & flags) != 0;
 
@@ -119,27 +112,17 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
 
     public bool Has(AmountFlags flags) => (Amounts & flags) != 0;
 
-    public bool Has(BorrowFlags flags) => (Borrows & flags) != 0;
-
-    public bool Has(ReservationFlags flags) => (Reservations & flags) != 0;
-
     public Obligation With(CopyFlags flags) => this with { Flags = Flags | flags };
 
     public Obligation With(PlaceFlags flags) => this with { Places = Places | flags };
 
     public Obligation With(AmountFlags flags) => this with { Amounts = Amounts | flags };
 
-    public Obligation With(BorrowFlags flags) => this with { Borrows = Borrows | flags };
-
-    public Obligation With(ReservationFlags flags) => this with { Reservations = Reservations | flags };
-
     public Obligation Without(CopyFlags flags) => this with { Flags = Flags & ~flags };
 
     public Obligation Without(PlaceFlags flags) => this with { Places = Places & ~flags };
 
-    public Obligation Without(BorrowFlags flags) => this with { Borrows = Borrows & ~flags };
-
-    public Obligation Without(ReservationFlags flags) => this with { Reservations = Reservations & ~flags };
+    public Obligation Without(AmountFlags flags) => this with { Amounts = Amounts & ~flags };
 }
 
 /// <summary>A reported number, and what is wrong with it.</summary>
@@ -152,30 +135,16 @@ internal enum AmountFault
     WrongSign,
 }
 
-/// <summary>Where a borrow is kept, and how in words.</summary>
-internal sealed record Retention(Site Site, string How, RetainedBy By = RetainedBy.Object)
+/// <summary>Where a borrow is stored or returned, and that in words.</summary>
+internal sealed record Retention(Site Site, string How)
 {
     /// <summary>The site is a call of another type's code, and this is the place in that code.</summary>
     public Site? InCallee { get; init; }
 
+    public bool IsStore { get; init; }
+
     /// <summary>The field that it is stored in, if that is known.</summary>
     public Field? Field { get; init; }
-
-    /// <summary>The object that has it has left the collection in that field, and may end with the call.</summary>
-    public bool IsDetached { get; init; }
-}
-
-internal enum RetainedBy
-{
-    Object,
-    Suspension,
-    Task,
-
-    /// <summary>An awaited call gets a copy that is not counted any more.</summary>
-    LateCall,
-
-    /// <summary>The member returns it.</summary>
-    Caller,
 }
 
 /// <summary>The call that changed the size of a reported copy, and the amount that the trace has for it.</summary>
@@ -202,9 +171,6 @@ internal sealed record Origin(Acquisition Source, Site Site, int Depth)
 {
     /// <summary>The call into another type under which payload was copied. The check of that type knows nothing of this copy.</summary>
     public Site? ForeignCall { get; init; }
-
-    /// <summary>That call is virtual, and the payload was copied by one of its implementations.</summary>
-    public bool IsInImplementation { get; init; }
 }
 
 /// <summary>What has happened to some bytes.</summary>

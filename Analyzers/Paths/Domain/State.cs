@@ -100,10 +100,6 @@ internal sealed class State(Frame frame)
 
     public void Flag(Symbol copy, AmountFlags flags) => Update(copy, obligation => obligation.With(flags));
 
-    public void Flag(Symbol copy, BorrowFlags flags) => Update(copy, obligation => obligation.With(flags));
-
-    public void Flag(Symbol copy, ReservationFlags flags) => Update(copy, obligation => obligation.With(flags));
-
     /// <summary>The value behind slices and wrappers.</summary>
     public Value Unwrap(Value value) =>
         this[value] is { Behavior: null } view && view[HeapObject.Target] is { } target ? target : value;

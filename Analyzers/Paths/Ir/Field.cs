@@ -55,9 +55,6 @@ internal sealed class Field(string name, IrType? type = null)
     /// <summary>Its value is a borrow.</summary>
     public bool Lends { get; init; }
 
-    /// <summary>Whether it is one of a cache's own references to entries of a type. Such a link keeps nothing.</summary>
-    public Func<IrType, bool>? IsLinkTo { get; init; }
-
     /// <summary>The <see cref="Id"/>s of the program's fields that its getter reads. Null if it has no getter in source.</summary>
     public Lazy<HashSet<ulong>>? Reads { get; init; }
 

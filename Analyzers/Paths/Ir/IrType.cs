@@ -16,9 +16,6 @@ internal abstract class IrType
     /// <summary>Whether its disposal takes bytes out of a trace, also through other objects. Asking this lowers that disposal.</summary>
     public virtual bool CountsUntilDisposed => false;
 
-    /// <summary>Whether all fields of each object of this type are known, and are numbers.</summary>
-    public virtual bool HasOnlyNumbers => false;
-
     public abstract bool Has(TypeTraits traits);
 
     public abstract bool IsSubtypeOf(IrType other);

@@ -37,7 +37,6 @@ internal enum Remedy
     LookUpElement,
     HandleRefusal,
     DrainChannel,
-    CountInCallee,
     ChangeBoth,
     CopyBorrow,
     SplitCollection,

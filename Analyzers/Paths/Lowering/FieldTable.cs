@@ -87,8 +87,6 @@ internal sealed class FieldTable(LoweringContext context)
             IsInPlainRecord = context.Contracts.For(member).Owns is null && IsPlainRecord(member.ContainingType),
             IsInStruct = !member.IsStatic && member.ContainingType.IsValueType,
             Lends = context.Contracts.For(member).Lends,
-            IsLinkTo = entry => new EntryLinks(context, ((SourceType)entry).Symbol).Contains(member),
-
             IsCounter = context.IsCounter(member),
             IsStatistic = context.Contracts.HasReports && NumericTypes.IsNumeric(type) && IsOnlyWritten(member),
             IsInDisposable = context.TypeOf(member.ContainingType).Has(TypeTraits.Disposable),

@@ -21,14 +21,6 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     /// <summary>The type without <see cref="Nullable{T}"/> around it.</summary>
     public ITypeSymbol Symbol { get; } = symbol.WithoutNullable();
 
-    public override bool HasOnlyNumbers =>
-        Symbol.IsSealed
-        && context.Project.HasSource(Symbol)
-        && Symbol
-            .SelfAndBases()
-            .SelectMany(part => part.GetMembers().OfType<IFieldSymbol>())
-            .All(part => part.IsStatic || PlainTypes.IsScalar(part.Type));
-
     public override bool IsChannel => IsSystem(Symbol) && Symbol.ContainingNamespace?.Name == "Channels";
 
     public override bool CountsUntilDisposed =>

@@ -46,8 +46,6 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                     InUnknownField(verdict, copy => IsOnlyInCounter(copy) && IsKeptOnSomePath(copy, check))
                 ),
             verdict => ("its caller may own the collection", InUnknownField(verdict, IsParameterThatIsKept)),
-            verdict => ("an implementation has storage of its own", InImplementation(verdict)),
-            verdict => ("an enumerator passes its current element on", InEnumerator(verdict)),
             verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
             verdict => ("it may wait for room for its own count", MayWaitForRoom(verdict, check) ? null : verdict),
         ];
@@ -171,23 +169,6 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         check?.Outcome.Ends.Any(end =>
             !end.IsClean && end.Copy.Origin.Source == copy.Origin.Source && end.Copy.IsKeptWithoutOwner
         ) == true;
-
-    /// <summary>Behind an interface, a store may stand for a disk or another machine, whose bytes the caller's trace does not count.</summary>
-    private static Verdict InImplementation(Verdict verdict) =>
-        verdict is { Doubt: null, Kind: FindingKind.BorrowKept, Origin.IsInImplementation: true }
-            ? verdict.Doubted(
-                Remedy.CountInCallee.For("an implementation of the callee copies the bytes and may keep it")
-            )
-            : verdict;
-
-    /// <summary>Like <c>yield return</c>, an enumerator holds one borrow for its consumer, and the paths do not see for how long.</summary>
-    private static Verdict InEnumerator(Verdict verdict) =>
-        verdict is { Doubt: null, Kind: FindingKind.BorrowKept, Example.Copy: { IsBorrow: true } borrow }
-        && borrow.Kept?.Field?.Member is ISymbol { IsStatic: false } field
-        && TypeShapes.IsEnumerator(field.ContainingType)
-        && SymbolEqualityComparer.Default.Equals(TypeShapes.ElementOf(field.ContainingType), field.HeldType())
-            ? verdict.Doubted(Remedy.CopyBorrow.For("it may be only the current element of an enumerator"))
-            : verdict;
 
     /// <summary>Waiting for the count's own reservation is no fault.</summary>
     private bool MayWaitForRoom(Verdict verdict, MemberCheck? check)

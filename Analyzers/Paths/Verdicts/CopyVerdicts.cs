@@ -57,7 +57,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         var report = Best(
             Judge(FindingKind.WrongAmount, found[ViolationKind.WrongAmount]),
             Judge(FindingKind.WrongAmount, found[ViolationKind.Resized]),
-            Judge(FindingKind.BorrowKept, KeptPayload(found[ViolationKind.Exposed].Concat(unreported))),
+            Judge(FindingKind.BorrowKept, ReturnedPayload(found[ViolationKind.Exposed])),
             Judge(FindingKind.UnmarkedHandOut, found[ViolationKind.Exposed]),
             unreported is [{ Copy.IsPayload: true }, ..]
                 ? Judge(FindingKind.PayloadCopied, unreported)
@@ -103,14 +103,14 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         return verdicts.OfType<Verdict>();
     }
 
-    private static IEnumerable<Violation> KeptPayload(IEnumerable<Violation> losses) =>
-        losses
-            .Where(loss => loss.Copy.IsPayload && (loss.Kind == ViolationKind.Exposed || loss.Copy.Kept is not null))
+    private static IEnumerable<Violation> ReturnedPayload(IEnumerable<Violation> returns) =>
+        returns
+            .Where(loss => loss.Copy.IsPayload)
             .Select(loss =>
                 loss with
                 {
                     Site = loss.Copy.Origin.Source.Site,
-                    Reason = "it is " + (loss.Copy.Kept?.How ?? "returned from a member without [TracksMemory]"),
+                    Reason = "it is returned from a member without [TracksMemory]",
                 }
             );
 

@@ -30,7 +30,8 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
         var borrows =
             from kept in inTarget
             where kept.Kind == FindingKind.BorrowKept && !paths.Refutes(kept)
-            select paths.PartOf(kept) ?? (object)kept.Location;
+            select PartOf(kept) ?? (object)kept.Location;
+        var behindTarget = HoldersOfStores(target).Select(holder => (object)holder.Location);
         return target.Entry switch
         {
             // A collection is listed by its declaration, and needs no flow.
@@ -39,8 +40,26 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
                 ? type.GetMembers().OfType<IFieldSymbol>().Count()
                 : 1,
             { Part: LimitEntries.Paths } => inTarget.Any(finding => finding.IsOutOfBudget) ? 1 : 0,
-            { Part: { } part } => holders.Concat(borrows).Contains(new MemberPart(target.Member, part)) ? 1 : 0,
-            var entry => (entry.IsOf(Descriptors.MT1007BorrowKept) ? borrows : holders).Distinct().Count(),
+            { Part: { } part } => behindTarget.Any()
+            || holders.Concat(borrows).Contains(new MemberPart(target.Member, part))
+                ? 1
+                : 0,
+            var entry when entry.IsOf(Descriptors.MT1007BorrowKept) => borrows.Union(behindTarget).Count(),
+            _ => holders.Distinct().Count(),
         };
     }
+
+    /// <summary>The uncounted or undecided holders that an entry accepts by the code of their stores.</summary>
+    public IEnumerable<Holder> HoldersOfStores(EntryTarget target) =>
+        from holder in target.MayAcceptStores ? found.Holders : []
+        where
+            holder.Stores.Any(store =>
+                store.Verdict.State >= HolderState.Undecided && target.AcceptsStore(holder, store)
+            )
+        select holder;
+
+    public MemberPart? PartOf(Finding kept) =>
+        found.Projects.OwnerOf(kept.Location.SourceTree) is { } owner
+            ? MemberPart.OfFinding(kept, found.Bind(owner, kept.Location.SourceTree!))
+            : null;
 }

@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;
@@ -18,4 +20,21 @@ internal sealed record EntryTarget(HolderEntry Entry, ISymbol Symbol, string Mem
 
     public bool Contains(Location place) =>
         Declarations.Any(code => code.SyntaxTree == place.SourceTree && code.Span.Contains(place.SourceSpan));
+
+    public bool MayAcceptStores =>
+        Entry.IsOf(Descriptors.MT1007BorrowKept)
+        || (Entry.IsOf(Descriptors.MT1010UncountedHolder) && Entry.Part is not null);
+
+    /// <summary>A stored baseline can name the member that copies the bytes or passes them on, in place of their holder.</summary>
+    public bool AcceptsStore(Holder holder, HolderStore store)
+    {
+        var isField = holder.Kind == HolderKind.Field;
+        var code =
+            Entry.IsOf(Descriptors.MT1007BorrowKept) || (isField && Entry.Part == MemberPart.StoreInto(holder.Symbol))
+                ? store.DirectStatements
+            : !isField && store.IsCopy && Entry.Part == MemberPart.OfHolder(holder.Kind, holder.Symbol)?.Name
+                ? store.DirectStatements.Intersect(store.StatementsOfCopy)
+            : [];
+        return holder.Kind != HolderKind.Unchecked && code.Any(statement => Contains(statement.GetLocation()));
+    }
 }

@@ -32,6 +32,7 @@ internal sealed record MemberPart(string Member, string Name)
             HolderKind.Await => In(symbol, "await"),
             HolderKind.Buffer => In(symbol, "buffer"),
             HolderKind.Task => In(symbol, "task"),
+            HolderKind.Parameter => In(symbol, StoreInto(field: null)),
             _ => null,
         };
 
@@ -45,10 +46,11 @@ internal sealed record MemberPart(string Member, string Name)
         {
             _ when member is null => null,
             null => In(member, "return"),
-            { Kind: HolderKind.Field, Field: var field } => In(member, field is null ? "store" : "store " + field.Name),
-            { Kind: var kind } => OfHolder(kind, member),
+            { Field: var field } => In(member, StoreInto(field)),
         };
     }
+
+    public static string StoreInto(ISymbol? field) => field is null ? "store" : "store " + field.Name;
 
     public static MemberPart? From(Diagnostic finding) =>
         finding.Properties.TryGetValue(NameKey, out var name) ? new(finding.Properties[MemberKey]!, name!) : null;

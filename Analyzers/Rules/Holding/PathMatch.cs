@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -5,52 +7,105 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Rules.Holding;
 
-/// <summary>Compares the findings of the path engine with the holders. It knows nothing of what the user has accepted. Thread-safe.</summary>
-/// <param name="found">The holders.</param>
+/// <summary>Gives one cause one finding, where a wrong count or release is also a store. The analyses share only source locations. Thread-safe.</summary>
+/// <param name="holders">All holders.</param>
 /// <param name="pathFindings">What the other rules show in a file.</param>
 internal sealed class PathMatch(
-    FoundHolders found,
+    ImmutableArray<Holder> holders,
     Func<SyntaxTree, CancellationToken, IEnumerable<Finding>> pathFindings
 )
 {
-    public StoreMatch Stores { get; } = new(found.Holders);
+    private readonly ILookup<SyntaxNode?, (Holder Holder, HolderStore Store)> _byStatement = (
+        from holder in holders
+        from store in holder.Stores
+        where store.Verdict.State > HolderState.Minor
+        from statement in store.Statements
+        select (Statement: statement, Place: (holder, store))
+    ).ToLookup(SyntaxNode? (use) => use.Statement, use => use.Place);
 
     public IEnumerable<Finding> FindingsIn(IEnumerable<SyntaxTree> files, CancellationToken cancellation) =>
         files.SelectMany(file => pathFindings(file, cancellation));
 
     /// <summary>The findings of the paths about a store.</summary>
     public IEnumerable<Finding> About(HolderStore store, CancellationToken cancellation) =>
-        FindingsIn(store.Files, cancellation).Where(finding => Stores.IsAbout(finding, store));
+        FindingsIn(store.Files, cancellation).Where(finding => IsAbout(finding, store));
 
-    /// <summary>Whether an MT1007 is only about harmless stores, such as <c>pages.Update(page)</c>, which ends in the cache.</summary>
-    public bool Refutes(Finding kept)
-    {
-        var stores = Stores.StoresOf(kept) is [_, ..] own ? own : [.. Stores.StoresThrough(kept)];
-        return stores.Count > 0 && stores.TrueForAll(match => match.Store.Verdict.OverrulesPaths);
-    }
+    /// <summary>The stores of the copy that is acquired at a finding.</summary>
+    public List<(Holder Holder, HolderStore Store)> StoresOfCopy(Finding finding) =>
+        [.. StoresAt(finding.Location).Where(match => IsAboutBytesIn(match.Store.StatementsOfCopy, finding))];
 
-    /// <summary>Whether the holders have decided what becomes of the evicted entry that a counter's doubt is about.</summary>
-    public bool Settles(Finding leftover) =>
-        Stores
-            .StoresAt(leftover.Location)
-            .Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided });
+    /// <summary>Whether the holders know better than a finding of the paths. A build leaves it out.</summary>
+    public bool Refutes(Finding finding) =>
+        finding switch
+        {
+            // The copy is not brief, so its holder has the verdict.
+            { Kind: FindingKind.PayloadCopied } => StoresOfCopy(finding)
+                .Exists(match =>
+                    match is not { Holder.Kind: HolderKind.Await, Store.Verdict.State: HolderState.Counted }
+                ),
+            { IsLeftover: true } => StoresAt(finding.Location)
+                .Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided }),
+            { IsIdleCounter: true } => CountsBytesInFlight(finding.Location),
+            { Kept.Location: var store } => StoresAt(store).ToList() is [_, ..] stores
+                && stores.TrueForAll(match => match.Store.Verdict.Basis == VerdictBasis.Container),
+            _ => false,
+        };
 
-    /// <summary>Whether the copy that an MT1008 is about goes into a local buffer which has its own warning.</summary>
-    public bool IsGathered(Finding copied) =>
-        Stores
-            .StoresAt(copied.Location)
-            .Any(match => match.Holder is { Kind: HolderKind.Buffer, State: HolderState.Uncounted });
+    /// <summary>Whether <see cref="Refutes"/> may be true. Most findings need no holders.</summary>
+    public static bool MayRefute(Finding finding) =>
+        finding
+            is { Kind: FindingKind.PayloadCopied }
+                or { IsLeftover: true }
+                or { IsIdleCounter: true }
+                or { Kind: FindingKind.BorrowKept or FindingKind.HeldAcrossSuspension, Kept: not null };
 
-    /// <summary>Whether the counter that is declared at a place covers an <c>await</c>, a task or a local buffer. It is then in use without a collection.</summary>
-    public bool CountsBytesInFlight(Location declaration) =>
-        found
-            .Holders.Where(holder => holder.Kind is HolderKind.Await or HolderKind.Task or HolderKind.Buffer)
+    /// <summary>A counter that covers an <c>await</c>, a task or a local buffer is in use without a collection.</summary>
+    private bool CountsBytesInFlight(Location declaration) =>
+        holders
+            .Where(holder => holder.Kind is not (HolderKind.Field or HolderKind.Unchecked))
             .SelectMany(holder => holder.Stores)
             .SelectMany(store => store.Verdict.Counter?.Locations ?? [])
             .Any(name => name.SourceTree == declaration.SourceTree && declaration.SourceSpan.Contains(name.SourceSpan));
 
-    public MemberPart? PartOf(Finding kept) =>
-        found.Projects.OwnerOf(kept.Location.SourceTree) is { } owner
-            ? MemberPart.OfFinding(kept, found.Bind(owner, kept.Location.SourceTree!))
+    private static bool IsAbout(Finding finding, HolderStore store) =>
+        finding.Kind switch
+        {
+            // The count of these bytes is missing or wrong, and its correction counts the store. It does not count a further copy.
+            FindingKind.NeverReported
+            or FindingKind.NotReportedOnEveryPath
+            or FindingKind.PartlyReported
+            or FindingKind.WrongAmount
+            or FindingKind.CounterMismatch
+            or FindingKind.UsedAfterRelease => IsAboutBytesIn(store.StatementsOfCopy, finding),
+            FindingKind.BorrowKept => finding.Kept is { } kept
+                ? IsIn(store.StatementsOfCopy, kept.Location)
+                : store.IsInLocalBuffer && IsAboutBytesIn(store.StatementsOfCopy, finding),
+            FindingKind.HeldAcrossSuspension => store.Verdict.IsLate && IsAboutBytesIn(store.Statements, finding),
+            FindingKind.Undecided => store.Verdict.State != HolderState.Uncounted
+                && IsAboutBytesIn(store.Statements, finding),
+            FindingKind.NotReleasedOnEveryPath => store.Verdict.OpenCount is { Addition: var addition }
+                && (
+                    IsAboutBytesIn(store.Statements, finding)
+                    || finding.Path.Any(step => StatementAt(step.Location) == Statements.Around(addition))
+                ),
+            _ => false,
+        };
+
+    private IEnumerable<(Holder Holder, HolderStore Store)> StoresAt(Location place) =>
+        _byStatement[StatementAt(place)];
+
+    private static bool IsAboutBytesIn(ImmutableHashSet<SyntaxNode> statements, Finding finding) =>
+        finding
+            .Path.Where(step => step.Kind == PathStepKind.Acquisition)
+            .Select(step => step.Location)
+            .Prepend(finding.Location)
+            .Any(location => IsIn(statements, location));
+
+    private static bool IsIn(ImmutableHashSet<SyntaxNode> statements, Location place) =>
+        StatementAt(place) is { } statement && statements.Contains(statement);
+
+    private static SyntaxNode? StatementAt(Location location) =>
+        location.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true) is { } code
+            ? Statements.Around(code)
             : null;
 }

@@ -12,24 +12,18 @@ internal static class SkippedSubtractions
 {
     /// <param name="holders">All holders.</param>
     /// <param name="isWanted">Selects the files.</param>
-    /// <param name="pathFindings">What the other rules show in a file.</param>
+    /// <param name="pathFindings">What the other rules show about a store.</param>
     public static IEnumerable<Diagnostic> In(
         IEnumerable<Holder> holders,
         Func<SyntaxTree, bool> isWanted,
-        Func<SyntaxTree, IEnumerable<Finding>> pathFindings
+        Func<HolderStore, IEnumerable<Finding>> pathFindings
     ) =>
         from holder in holders
         from store in holder.Stores
         where store.Verdict.OpenCount is { Skip: not null } open && isWanted(open.Addition.SyntaxTree)
         group store by store.Verdict.OpenCount!.Addition into same
-        where !pathFindings(same.Key.SyntaxTree).Any(finding => IsAbout(finding, same.Key))
+        where !same.SelectMany(pathFindings).Any(finding => finding.Kind == FindingKind.NotReleasedOnEveryPath)
         select Create(same.First(), same.First().Verdict.OpenCount!);
-
-    private static bool IsAbout(Finding finding, SyntaxNode addition) =>
-        finding.Kind == FindingKind.NotReleasedOnEveryPath
-        && finding.Path.Any(step =>
-            step.Location.SourceTree == addition.SyntaxTree && step.Location.SourceSpan.OverlapsWith(addition.Span)
-        );
 
     private static Diagnostic Create(HolderStore store, OpenCount count)
     {

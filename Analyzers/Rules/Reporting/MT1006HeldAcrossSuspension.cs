@@ -9,10 +9,6 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006HeldAcrossSuspension, FindingKind.HeldAcrossSuspension)
 {
-    /// <summary>A watch or a gauge counts a queue whatever its elements owe.</summary>
-    private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) =>
-        finding.Kept is not null && analysis.Holders(cancellationToken).Paths.Refutes(finding) ? null : finding;
-
     private protected override void Register(RuleContext context)
     {
         base.Register(context);

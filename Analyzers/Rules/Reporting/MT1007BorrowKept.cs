@@ -1,17 +1,29 @@
 using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Rules.Reporting;
 
-/// <summary>A borrow, or a copy of its payload, that is kept while nobody counts its bytes.</summary>
+/// <summary>A view that outlives the release of its copy, or cached bytes that are returned without an attribute.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT1007BorrowKept() : FlowRule(Descriptors.MT1007BorrowKept, FindingKind.BorrowKept)
 {
-    /// <summary>A suppression at the holder accepts each store into it.</summary>
+    /// <summary>A baseline accepts it by a <see cref="MemberPart"/>, or by the field that has the view.</summary>
     private protected override Finding? Shown(
         Finding finding,
         SharedAnalysis analysis,
         CancellationToken cancellationToken
-    ) => analysis.Holders(cancellationToken).AcceptedPaths.Complete(finding);
+    )
+    {
+        var holders = analysis.Holders(cancellationToken);
+        var (acceptances, part) = (holders.Acceptances, holders.Entries.PartOf(finding));
+        var isAccepted =
+            acceptances.HasEntryForPart(Descriptors.MT1010UncountedHolder, finding.Location, part)
+            || acceptances.HasEntry(Descriptor, finding.Location, part: null)
+            || (
+                finding.Kept?.Field is { Locations: [{ IsInSource: true }, ..] } field && acceptances.CoverField(field)
+            );
+        return isAccepted ? null : finding with { Properties = part?.AddTo(finding.Properties) ?? finding.Properties };
+    }
 }

@@ -6,11 +6,4 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>A short-lived copy of borrowed payload that is not reported.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1008PayloadCopied() : FlowRule(Descriptors.MT1008PayloadCopied, FindingKind.PayloadCopied)
-{
-    private protected override Finding? Shown(
-        Finding finding,
-        SharedAnalysis analysis,
-        CancellationToken cancellationToken
-    ) => analysis.IsRefuted(finding, cancellationToken) ? null : finding;
-}
+public sealed class MT1008PayloadCopied() : FlowRule(Descriptors.MT1008PayloadCopied, FindingKind.PayloadCopied);

@@ -24,12 +24,7 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
         Finding finding,
         SharedAnalysis analysis,
         CancellationToken cancellationToken
-    ) =>
-        GeneratedCode.Contains(finding.Location, analysis.Compilation)
-        || analysis.IsRefuted(finding, cancellationToken)
-        || finding.IsOutOfBudget
-            ? null
-            : finding;
+    ) => GeneratedCode.Contains(finding.Location, analysis.Compilation) || finding.IsOutOfBudget ? null : finding;
 
     private static void RegisterFailureOfCollections(RuleContext context)
     {

@@ -84,7 +84,7 @@ internal static class Baseline
                                 .. entry.Builds.Where(build => file.IsUnchecked(build) || file.MayBeBehindLimit(entry)),
                             ],
                         },
-                        IsNeeded: file.MayStillApply(entry)
+                        IsNeeded: file.MayStillApply(entry) || file.AcceptsStores(entry)
                     )
                 )
                 .Concat(found.Select(entry => (Entry: entry, IsNeeded: true)))

@@ -9,7 +9,7 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="Builds">Where the warning was found. Empty if the file does not say.</param>
 internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds)
 {
-    /// <summary>Whether it names the finding's member or holder. An entry of MT1010 also accepts the MT1007 of its holder.</summary>
+    /// <summary>Whether it names the finding's member or holder. An entry of MT1010 for a part of a member also accepts MT1007 there.</summary>
     public bool MayAccept(Checking.Finding finding) =>
         (Member == finding.Member || Member == finding.Holder || Member == finding.Part?.Member)
         && (Rule == finding.Rule.Id || Rule.StartsWith(Descriptors.MT1010UncountedHolder.Id, StringComparison.Ordinal));

@@ -65,6 +65,9 @@ internal sealed class CheckedBaseline(string path, List<ProjectResult> projects,
     /// <summary>Whether the check can have missed its warning.</summary>
     public bool MayStillApply(BaselineEntry entry) => HasUncheckedBuild(entry) || MayBeBehindLimit(entry);
 
+    /// <summary>No finding names such an entry, because it is for the code of a store and not for its holder.</summary>
+    public bool AcceptsStores(BaselineEntry entry) => UsesOf(entry).Any(use => use.AcceptsStores);
+
     public bool MayBeBehindLimit(BaselineEntry entry) => UsesOf(entry).Any(use => use.MayBeBehindLimit);
 
     /// <summary>A project or framework that is gone needs no check.</summary>

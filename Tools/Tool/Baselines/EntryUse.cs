@@ -11,6 +11,9 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="MayBeBehindLimit">The analysis has stopped early, and has no verdict there. An entry does not name its lender.</param>
 internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder, bool MayBeBehindLimit)
 {
+    /// <inheritdoc cref="EntryTarget.AcceptsStore"/>
+    public bool AcceptsStores { get; init; }
+
     /// <summary>Reads the file, because a check that writes the baseline does not compile it.</summary>
     public static IEnumerable<EntryUse> AllOf(LoadedProject project, HolderFindings holders)
     {
@@ -26,7 +29,10 @@ internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder
         var ofHolders =
             from target in holders.Entries.MatchIn(linked, default).TargetsOf(entries)
             let hasHolder = holders.Entries.CountAcceptedBy(target, default) > 0
-            select new EntryUse(target.Entry, target.Member, hasHolder, hasStopped && !hasHolder && !IsCounted(target));
+            select new EntryUse(target.Entry, target.Member, hasHolder, hasStopped && !hasHolder && !IsCounted(target))
+            {
+                AcceptsStores = holders.Entries.HoldersOfStores(target).Any(),
+            };
         var ofLenders =
             from entry in entries.Where(LimitEntries.IsOne)
             let hasLimit = holders.Holders.Any(holder => holder.IsLimit && LimitEntries.Accepts(entry, holder))

@@ -107,12 +107,9 @@ internal static class EventWords
                 "is subtracted. That amount is not compared with the one that another call has added",
             _ when state.IsReleased(symbol) && !state.IsOpen(symbol) => "ends released",
             var copy when copy.Has(CopyFlags.Exempt) => null,
-            { Kept: { } kept } copy when copy.IsBorrow || state.Unreported(symbol) != Portion.None => $"is {kept.How}",
-            { IsBorrow: true } => "is not kept",
+            { IsBorrow: true } => "is left to the holder analysis",
             { KeptBy: { } field } when !state.IsOpen(symbol) =>
                 $"stays in '{field.Name}'. What a field keeps is checked where it leaves, and after the disposal",
-            var copy when copy.Has(ReservationFlags.Uncounted) =>
-                "stops being counted, which is a fault only if a field or a task is seen to keep it afterwards",
             var copy when copy.Has(CopyFlags.Transferred) && !state.IsOpen(symbol) => "is left to its new owner",
             { Layout.IsPlain: true } copy
                 when (copy.IsKept || copy.StoredIn is not null) && state.Unreported(symbol) == Portion.None =>

@@ -2,13 +2,12 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Checking;
 
 namespace MemTrace.Tool.Map;
 
-/// <summary>Describes a holder for the map. Its state also reflects suppressions, and the findings of the rules about paths.</summary>
+/// <summary>Describes a holder for the map. Its state also reflects suppressions, and the findings about a tracked copy.</summary>
 internal sealed class HolderMapper(HolderFindings findings)
 {
     public MapHolder Describe(Holder holder, IEnumerable<HolderStore> stores) =>
@@ -29,21 +28,14 @@ internal sealed class HolderMapper(HolderFindings findings)
             HolderKind.Task => "task of ",
             HolderKind.Await => "await in ",
             HolderKind.Buffer => "buffer of ",
+            HolderKind.Parameter => "parameter of ",
             HolderKind.Reply => "reply of ",
             _ => "code behind ",
         } + MemberWords.Of(holder.Symbol);
 
     private MapStore Describe(Holder holder, HolderStore store)
     {
-        var verdict = store.Verdict.State switch
-        {
-            HolderState.LeftToPaths => VerdictOfPaths(store),
-            HolderState.Cache or HolderState.Counted or HolderState.Undecided when IsKeptBorrow(store) => new(
-                HolderState.Uncounted,
-                "'memtrace check' finds them kept without a count"
-            ),
-            _ => store.Verdict,
-        };
+        var verdict = store.Verdict.State == HolderState.LeftToPaths ? VerdictOfPaths(store) : store.Verdict;
         var state = verdict.State switch
         {
             >= HolderState.Undecided when IsAccepted(holder, store) => MapState.Accepted,
@@ -74,21 +66,7 @@ internal sealed class HolderMapper(HolderFindings findings)
     private bool IsAccepted(Holder holder, HolderStore store) =>
         findings.IsGenerated(holder)
         || findings.Acceptances.Cover(holder)
-        || (MayHaveAcceptedBorrow(store) && findings.AcceptedPaths.IsBorrowAccepted(store, default));
-
-    /// <summary>The paths are slow, so they run only if something can accept their MT1007.</summary>
-    private bool MayHaveAcceptedBorrow(HolderStore store) =>
-        store
-            .Steps.Select(step => step.Syntax.GetLocation())
-            .Any(place =>
-                findings.Acceptances.HasEntriesForParts(place)
-                || findings.Acceptances.Cover(Descriptors.MT1007BorrowKept, place, part: null)
-            );
-
-    /// <summary>A check shows MT1007 for such a store, whatever the holder analysis says.</summary>
-    private bool IsKeptBorrow(HolderStore store) =>
-        !store.Verdict.OverrulesPaths
-        && findings.Paths.About(store, default).Any(finding => finding.Kind == FindingKind.BorrowKept);
+        || findings.Acceptances.HasEntryForStore(holder, store);
 
     private StoreVerdict VerdictOfPaths(HolderStore store)
     {

@@ -33,6 +33,12 @@ internal sealed class BypassProof(FlowFunction function, Chain chain)
         return !mayAgree && tests.Exists(test => test.AvoidsCode);
     }
 
+    /// <summary>Whether no test can tell what a call has returned, by its outputs, a flag or a field.</summary>
+    public bool AreIndependentOf(SyntaxNode call, List<Branch> branches) =>
+        !branches.Exists(test =>
+            InputsOf(test).Exists(input => input.Syntax == call) || ReadsFlag(test) || ReadsState(test)
+        );
+
     /// <summary>A variable that is set in several places can tell which branch was taken before.</summary>
     private bool ReadsFlag(Branch branch) =>
         InputsOf(branch)

@@ -27,6 +27,9 @@ internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Fun
 
     public bool IsEnd => Kind is CountKind.Subtraction or CountKind.Release;
 
+    /// <summary><c>trace.Report(entries)</c>: it gets no number, which might be meant for other bytes.</summary>
+    public bool IsReportOfTrackedCopy => Terms.All(term => term.Step.Fact is PayloadFact { IsTracked: true });
+
     public bool IsOfOneElement => Terms.All(term => term.Collection is not null);
 }
 

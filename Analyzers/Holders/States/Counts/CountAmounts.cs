@@ -18,7 +18,7 @@ internal sealed class CountAmounts(Solver solver, ShapeTable shapes, PassedField
         var sizes = count.Terms.Where(term => IsSize(term.Size, chain)).ToList();
         if (sizes is [])
             return CountGap.UnknownAmount;
-        if (count.IsEnd || EngineChoice.PathsCheckCounts(chain))
+        if (count.IsEnd || chain.Payload.IsTracked)
             return CountGap.None;
         if (sizes.TrueForAll(term => term.Collection is { } collection && _elements.KeepsAll(chain, collection)))
             return Elements.MayRunForAllAtOnce(count, chain) ? CountGap.UnknownAmount : CountGap.OneElement;

@@ -47,8 +47,9 @@ internal sealed class CountCoverage(CountTable counts, CountClaims claims, Count
     {
         if (chain.Arrival.Kind == HolderKind.Await)
             return claims.IsForEarlierBytes(count, chain) ? CountGap.OtherHolder
-                : claims.HasFurtherCopy(count, chain) ? CountGap.FurtherCopy
-                : null;
+                : !claims.HasFurtherCopy(count, chain) ? null
+                : count.IsReportOfTrackedCopy ? CountGap.OtherCopy
+                : CountGap.FurtherCopy;
 
         // The only addition beside an insertion into a cache is for its storage.
         if (chain.Start is SourceScope { OnlyHolder: not null })
@@ -105,6 +106,9 @@ internal enum CountGap
 
     /// <summary>The store is reached only if the count has failed.</summary>
     Refused,
+
+    /// <summary>The store is also reached if the count has failed.</summary>
+    RefusalIgnored,
 
     /// <summary>The bytes wait before it begins.</summary>
     Late,

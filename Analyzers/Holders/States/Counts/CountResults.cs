@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -9,6 +10,14 @@ internal static class CountResults
     /// <summary><c>budget.TryCharge(copy.Length); _queue.Add(copy);</c></summary>
     public static bool IgnoresRefusal(Count count) =>
         !count.IsEnd && CountScopes.SuccessOf(count) is not null && !IsAsked(count.Syntax, count.Function);
+
+    /// <summary><c>Ensure(budget.TryCharge(copy.Length));</c> may throw after a refusal.</summary>
+    public static IEnumerable<SyntaxNode> CallsThatGetResultOf(Count count) =>
+        from call in count.Function.Control.Operations.OfType<IInvocationOperation>()
+        from argument in call.Arguments
+        where argument.Value.Type?.SpecialType == SpecialType.System_Boolean
+        where count.Function.Code.InputsOf(argument.Value).Exists(input => input.Syntax == count.Syntax)
+        select call.Syntax;
 
     /// <summary><c>if (Admit(copy)) _queue.Add(copy);</c>, where some paths of the helper have no count.</summary>
     public static bool TellsCaller(List<Count> inside, FlowFunction helper, FlowCall call)

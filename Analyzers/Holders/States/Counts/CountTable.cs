@@ -2,7 +2,9 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Paths.Ir;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -142,6 +144,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     /// <summary>False for <c>loaded.Length + 24</c>, which is the size of another buffer. A buffer in a field may have the bytes.</summary>
     private bool MayBeAnySize(Node addition)
     {
+        if (AddsSmallConstant(addition))
+            return false;
+
         var terms = Graphs.Closure([addition], term => term.Shape.IsBuffer ? [] : term.In.Select(edge => edge.From));
         var buffers = terms.Where(term => term.Shape.IsBuffer).ToList();
 
@@ -156,6 +161,17 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 .SelectMany(origin => origin.In)
                 .Any(edge => edge.From == edge.Function.Inputs[0]);
     }
+
+    /// <summary><c>trace.Add(1)</c> counts an element or a header, and no payload.</summary>
+    private static bool AddsSmallConstant(Node addition) =>
+        addition.In is []
+        && addition.Function.Code.OperationOf(addition.Sink!.Syntax).Descendants().Max(NumberIn)
+            <= Constants.MaxSmallLength;
+
+    private static double? NumberIn(IOperation code) =>
+        code is { ConstantValue.Value: IConvertible constant, Type: { } type } && NumericTypes.IsNumeric(type)
+            ? constant.ToDouble(null)
+            : null;
 
     /// <summary>A helper that counts for its caller gets a number, or is in the same class.</summary>
     private IEnumerable<FlowCall> HelperCalls(FlowFunction function) =>

@@ -45,7 +45,7 @@ internal static class CountTiming
     /// <summary><c>_jobs.Enqueue(() => Submit(copy))</c>: what the closure counts when it runs does not cover its wait in a field.</summary>
     public static bool RunsAfterWait(Count count, Chain chain)
     {
-        if (count.IsEnd || EngineChoice.PathsCheckCounts(chain) || !count.Function.IsLambda)
+        if (count.IsEnd || chain.Payload.IsTracked || !count.Function.IsLambda)
             return false;
 
         return chain.Arrival.Kind == HolderKind.Field
@@ -102,7 +102,7 @@ internal static class CountTiming
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
     private static bool EndsBefore(Count count, Chain wait)
     {
-        if (count.Ends is [] || EngineChoice.PathsCheckCounts(wait))
+        if (count.Ends is [] || wait.Payload.IsTracked)
             return false;
 
         var ends = count.Ends.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));

@@ -40,7 +40,7 @@ internal sealed class LateCounts(FlowGraph graph, StoreChecks checks)
         var isUncountedAtWait =
             checks.Coverage.CountOf(wait) is null
             && additions.TrueForAll(count => CountTiming.BeginsAfterAwait(count, wait));
-        if (!isUncountedAtWait || EngineChoice.PathsCheckCounts(wait) || GoesIntoCache(wait))
+        if (!isUncountedAtWait || wait.Payload.IsTracked || GoesIntoCache(wait))
             return null;
 
         var member = wait.Store.Function.Control.Operations.ToList();

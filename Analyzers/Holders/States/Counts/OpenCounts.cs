@@ -13,15 +13,18 @@ internal sealed class OpenCounts(FlowGraph graph, CountTable counts, CountCovera
 
     /// <summary>Null if the count of the holder always ends, or is for other code to end.</summary>
     public OpenCount? Of(Chain wait) =>
-        wait.Arrival.Kind == HolderKind.Await
-        && !EngineChoice.PathsSettleDoubts(wait)
-        && coverage.CountOf(wait) is not null
+        wait.Arrival.Kind == HolderKind.Await && !IsCheckedByPaths(wait) && coverage.CountOf(wait) is not null
             ? counts
                 .Along(wait)
                 .Where(count => IsOnlyForWait(count, wait))
                 .Select(addition => _open.GetOrCompute(addition.Syntax, _ => Judge(addition, wait)))
                 .FirstOrDefault(open => open is not null)
             : null;
+
+    /// <summary>The result of a <c>[TracksMemory]</c> member owes its release on every path.</summary>
+    private static bool IsCheckedByPaths(Chain wait) =>
+        wait.Payload.IsTracked
+        || (wait.Start is SourceScope { Source.Tracks: true } && wait.Links.All(link => link.Role != LinkRole.Copy));
 
     private OpenCount? Judge(Count addition, Chain wait)
     {
@@ -49,6 +52,8 @@ internal sealed class OpenCounts(FlowGraph graph, CountTable counts, CountCovera
             call?.Results.Any(result =>
                 result?.Shape.Layers.Any(layer => layer.IsAwaitable || layer.Disposal is not null) == true
             ) == true;
+        var growsReservation =
+            call?.Arguments[call.Self]?.Aliases().Exists(alias => alias.Sink?.Kind == SinkKind.Dispose) == true;
         var givesCountToCaller = code.Outputs.Any(output =>
             output
                 ?.Shape.Contents()
@@ -56,7 +61,7 @@ internal sealed class OpenCounts(FlowGraph graph, CountTable counts, CountCovera
             == true
         );
         return !count.IsEnd
-            && !returnsReservation
+            && !(returnsReservation || growsReservation)
             && !count.Ends.Contains(count.Syntax)
             && !(givesCountToCaller && count.Kind == CountKind.Lasting)
             && code.SinksOf(SinkKind.Await).Any(later => code.Control.IsBefore(count.Syntax, later.Sink!.Syntax))

@@ -72,10 +72,11 @@ internal sealed class SubtractionSearch(Count addition, List<SyntaxNode> subtrac
     private List<Point> Reached(IEnumerable<Point> starts, HashSet<Point> avoided) =>
         Graphs.Closure(starts.Except(avoided), point => Successors(point).Where(next => !avoided.Contains(next)));
 
-    private Point[] Successors(Point point) =>
+    /// <summary>An exception that a filter declines is one that no <c>catch</c> block takes.</summary>
+    private IEnumerable<Point> Successors(Point point) =>
         point.Test is { } test && _code.Code.Evaluate(test, ValueOf) is { } value
             ? [point.Next[value ? 0 : 1]]
-            : point.Next;
+            : point.Next.Where(next => next != point.Declined);
 
     private bool? ValueOf(IOperation test) =>
         IsPresent(test)

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Holders.States;
 
@@ -155,8 +156,9 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     }
 
     /// <summary>Whether each awaited call uses the cache of the bytes, as for the next page of a B-tree.</summary>
+    /// <remarks>A sequence from the cache may wait for entries that do not exist yet.</remarks>
     private bool GoesBackToCache(Chain wait) =>
-        wait.Arrival.Step.Node.Sink!.AwaitedCalls is [_, ..] calls
+        wait.Arrival.Step.Node.Sink is { Syntax: not CommonForEachStatementSyntax, AwaitedCalls: [_, ..] calls }
         && calls.TrueForAll(call => PassesTaskOn(call) || UsesCache(call, passed.SourceOf(wait)));
 
     /// <summary>The search enters asynchronous calls, and the helpers of their own classes.</summary>

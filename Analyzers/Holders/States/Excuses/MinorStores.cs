@@ -81,7 +81,11 @@ internal sealed class MinorStores(
     private bool HasCountOrFinding(Chain store) =>
         !passed.HasPayloadAtStart(store) || !passed.IsUncounted(store.Arrival.Field!) || CannotGrow(store) is null;
 
-    private bool OnlyBorrows(Chain chain) => !chain.Payload.IsCopy && IsPlainAwait(chain) && !SendsBorrow(chain);
+    private bool OnlyBorrows(Chain chain) =>
+        !chain.Payload.IsCopy
+        && (!chain.Start.ChecksEachHolder || chain.Arrival.Step.IsPending)
+        && IsPlainAwait(chain)
+        && !SendsBorrow(chain);
 
     /// <summary>The finding for the field of one message object must not hide a queue of other such objects.</summary>
     private bool HasFindingFor(Chain inner, Chain outer) =>

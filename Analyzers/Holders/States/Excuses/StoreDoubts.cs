@@ -24,8 +24,16 @@ internal sealed class StoreDoubts(
     public SyntaxNode? AdditionInHook(Chain chain) =>
         chain.Arrival.Field is { } field ? counts.AdditionInHook(field) : null;
 
-    public SyntaxNode? UnexplainedAddition(Chain chain) =>
-        chain.Functions.Select(counts.UnexplainedAddition).OfType<SyntaxNode>().FirstOrDefault();
+    /// <summary>Where code counts the bytes itself, no other amount is meant for them after a refusal, or in a caller that only gets their task.</summary>
+    public SyntaxNode? UnexplainedAddition(Chain chain)
+    {
+        var ended = coverage.With(CountGap.Ended, chain);
+        return (
+            from frame in coverage.With(CountGap.RefusalIgnored, chain) is null ? chain.Frames : []
+            where ended is null || ended.Function == frame.Function || !frame.Step.IsInTask
+            select counts.UnexplainedAddition(frame.Function)
+        ).FirstOrDefault(addition => addition is not null);
+    }
 
     /// <summary>A reservation for a local buffer often comes from an earlier pass over the same entries, or from a caller.</summary>
     public SyntaxNode? AdditionAroundBuffer(Chain chain) =>
@@ -38,8 +46,11 @@ internal sealed class StoreDoubts(
                 .FirstOrDefault(addition => !counts.Along(chain).Exists(count => count.Syntax == addition))
             : null;
 
+    /// <summary>The report of a tracked copy in that field is for no further copy.</summary>
     public bool IsAwaitBehindCount(Chain chain) =>
-        chain.Arrival.Kind == HolderKind.Await && passed.CountAtStart(chain) != FieldCount.None;
+        chain.Arrival.Kind == HolderKind.Await
+        && passed.CountAtStart(chain) != FieldCount.None
+        && !(chain.Payload.IsCopy && chain.Links[0].Step.Payload.IsTracked);
 
     public Count? CountForBothCopies(Chain chain) =>
         counts.Along(chain).Find(count => MayCoverBothCopies(count, chain));
@@ -68,7 +79,8 @@ internal sealed class StoreDoubts(
     {
         var gaps = coverage.GapsOf(chain);
         var ended = gaps.Where(one =>
-                one.Count.Kind != CountKind.Lasting && one.Gap is not (CountGap.Late or CountGap.Refused)
+                one.Count.Kind != CountKind.Lasting
+                && one.Gap is not (CountGap.Late or CountGap.Refused or CountGap.RefusalIgnored)
             )
             .Select(one => one.Count)
             .ToList();

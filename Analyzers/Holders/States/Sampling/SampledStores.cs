@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Holders.States;
 
-/// <summary>Applies <see cref="ExcuseList.OfSampledFields"/> to the final verdicts. The paths know no watch or gauge, so these overrule them.</summary>
+/// <summary>Applies <see cref="ExcuseList.OfSampledFields"/> to the final verdicts.</summary>
 internal sealed class SampledStores(StoreChecks checks, PassedFields passed, IEnumerable<Chain> chains)
 {
     private readonly List<Excuse> _excuses = new ExcuseList(checks).OfSampledFields;
@@ -19,8 +19,8 @@ internal sealed class SampledStores(StoreChecks checks, PassedFields passed, IEn
         var parts = verdict.State == HolderState.Uncounted ? _parts[ChainEnds.Of(store, passed)] : [store];
         return parts.Select(Judge).OrderBy(sampled => sampled?.State ?? HolderState.Uncounted).LastOrDefault() switch
         {
-            { } sampled when isOpen => sampled with { OverrulesPaths = true },
-            { State: HolderState.Counted } => verdict with { OverrulesPaths = true },
+            { } sampled when isOpen => sampled with { Basis = VerdictBasis.Container },
+            { State: HolderState.Counted } => verdict with { Basis = VerdictBasis.Container },
             _ when isOpen && parts.Any(part => WalkStops.Hide(part.Arrival)) => verdict with
             {
                 IsHiddenFromWatch = true,

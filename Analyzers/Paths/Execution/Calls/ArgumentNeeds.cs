@@ -57,10 +57,7 @@ internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] argumen
         if (copiesSpan && _state.ObligationOf(argument as Symbol) is { Layout.IsPlain: true, IsPayload: false })
             return Treatment.Borrow;
         // A buffer that is no borrow is checked only for its lifetime.
-        var isPlainBuffer =
-            argument.Has(TypeTraits.ByteBuffer)
-            && Borrows.LendersIn(_state, argument).Count == 0
-            && !Borrows.IsOnlyReserved(_state, argument);
+        var isPlainBuffer = argument.Has(TypeTraits.ByteBuffer) && Borrows.LendersIn(_state, argument).Count == 0;
         var onlyBorrows = !contract.Has(~(isPlainBuffer ? Effect.Borrows | Effect.TakesBytes : Effect.Borrows));
         return onlyBorrows ? (ShowsFaultWhenRead(argument) ? Treatment.Run : Treatment.Borrow)
             : Fits(contract) ? Treatment.Run

@@ -42,7 +42,7 @@ internal sealed record BorrowingCall(Site Site, Callee Callee, List<CopyArgument
             return null;
         var isLent = bytes.IsLent || (bytes == bytes.Copy && (lender.IsBorrow || bytes.LendsItems));
         var isInUse =
-            !state.IsReleased(bytes.Copy!) && !lender.Has(BorrowFlags.Counted) && !lender.Has(CopyFlags.Refused);
+            !state.IsReleased(bytes.Copy!) && !lender.Has(AmountFlags.BorrowsCounted) && !lender.Has(CopyFlags.Refused);
         return isLent && isInUse && !lender.IsPayload
             ? new(position, Portion.None, lender.Layout with { MayBeNull = false })
             {

@@ -13,11 +13,7 @@ internal static class Acquiring
     {
         var depth = source.Kind == AcquisitionKind.Parameter ? path.State.Frame.Depth + 1 : path.State.Frame.Depth;
         var call = source.Loan == Loan.Payload ? path.ForeignCall() : null;
-        var origin = new Origin(source, source.Site, depth)
-        {
-            ForeignCall = call,
-            IsInImplementation = call is not null && path.IsForImplementation,
-        };
+        var origin = new Origin(source, source.Site, depth) { ForeignCall = call };
         MakeRoom(path, origin, source.Layout);
         var value = Create(path, source.Layout, origin);
         if (

@@ -56,7 +56,7 @@ internal static class Borrows
                     .Contents(value)
                     .Where(part =>
                         state.ObligationOf(part.Copy) is { } lender
-                        && !lender.Has(BorrowFlags.Counted)
+                        && !lender.Has(AmountFlags.BorrowsCounted)
                         && Lends(lender, part)
                     )
                     .Select(part => part.Copy!)
@@ -88,18 +88,6 @@ internal static class Borrows
 
     public static bool HasBorrow(State state, Value value) =>
         LendersIn(state, value).Exists(lender => !state[lender].Obligation!.IsPayload);
-
-    /// <summary>Whether a value has borrows that nothing counts but a reservation which the path still has.</summary>
-    public static bool IsOnlyReserved(State state, Value value) =>
-        state.Copies.Any(state.IsOpenReservation)
-        && state
-            .Contents(value)
-            .Any(part =>
-                state.ObligationOf(part.Copy) is { } lender && lender.Has(BorrowFlags.Reserved) && Lends(lender, part)
-            );
-
-    public static bool IsOpenReservation(this State state, Symbol copy) =>
-        state[copy].Obligation?.Has(ReservationFlags.Reservation) == true && !state.IsReleased(copy);
 
     public static bool HasReleasedLender(this State state, Symbol lender) =>
         state[lender] is { Obligation.IsPayload: false } && state.IsReleased(lender);

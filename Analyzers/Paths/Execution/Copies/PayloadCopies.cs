@@ -41,13 +41,9 @@ internal static class PayloadCopies
             return;
         }
 
-        var isUncounted = HasUncountedBytes(state, sources);
-        if (!(isUncounted || HasReservedBytes(state, sources)) || DestinationOf(state, target) is not { } destination)
+        if (!HasUncountedBytes(state, sources) || DestinationOf(state, target) is not { } destination)
             return;
 
-        // An older buffer outlives any reservation, and is commonly emptied for its next use.
-        if (!isUncounted && destination.Source != SymbolSource.Created)
-            return;
         if (destination.Has(TypeTraits.Growing))
             ForgetSizes(state, destination);
         if (destination.Root.IsParameter)
@@ -116,7 +112,7 @@ internal static class PayloadCopies
         var isBounded =
             state[operands[0]][s_bounded] is not null
             || (operands is [_, var start, var end] && (IsShort(end.Minus(start)) || IsShort(end)));
-        if (isBounded && (Borrows.HasBorrow(state, slice) || Borrows.IsOnlyReserved(state, slice)))
+        if (isBounded && Borrows.HasBorrow(state, slice))
             state.Set(slice, s_bounded, Value.Zero);
         else if (operands is [_, _, var given] && Borrows.HasBorrow(state, slice))
             state.Set(slice, s_end, given);
@@ -140,8 +136,7 @@ internal static class PayloadCopies
     private static Symbol? Acquire(PathRun path, Value[] sources)
     {
         var state = path.State;
-        var isUncounted = HasUncountedBytes(state, sources);
-        if (!isUncounted && !HasReservedBytes(state, sources))
+        if (!HasUncountedBytes(state, sources))
             return null;
         if (
             Acquiring.Acquire(path, path.Instruction.Get<Acquisition>())
@@ -151,24 +146,8 @@ internal static class PayloadCopies
         state.Set(copy, Field.Count, Sizes.Measure(path, copy, Portion.All));
         state.Set(copy, s_end, state[sources[0]][s_end]);
         state.Update(copy, made => made with { CopiedFrom = LenderName(state, sources) });
-        foreach (var buffered in sources.Select(source => state[state.Unwrap(source)][Written]).OfType<Symbol>())
-            state.Update(buffered, AfterCopy);
-        if (!isUncounted)
-        {
-            // The copy is followed only to see whether it outlives the reservation.
-            Ledger.Report(path, copy, Portion.All, isNumber: false);
-            state.Flag(copy, ReservationFlags.Reserved);
-        }
-
         return copy;
     }
-
-    /// <summary>The new copy answers for the bytes. The buffer in which they were put together matters only if it is stored.</summary>
-    private static Obligation AfterCopy(Obligation buffered) =>
-        buffered.With(CopyFlags.CopiedOn) with
-        {
-            Kept = buffered.Kept is { By: RetainedBy.Object } stored ? stored : null,
-        };
 
     private static string? LenderName(State state, Value[] sources) =>
         sources
@@ -182,9 +161,6 @@ internal static class PayloadCopies
             .Where(source => state[source][s_bounded] is null)
             .SelectMany(source => Borrows.LendersIn(state, source))
             .Any(lender => !state[lender].Obligation!.IsPayload || state.Unreported(lender) != Portion.None);
-
-    private static bool HasReservedBytes(State state, Value[] sources) =>
-        sources.Any(source => state[source][s_bounded] is null && Borrows.IsOnlyReserved(state, source));
 
     /// <summary>The length and the capacity are new numbers after a write, so that their growth is an amount of the destination.</summary>
     private static void ForgetSizes(State state, Symbol destination)

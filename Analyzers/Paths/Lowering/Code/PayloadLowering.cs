@@ -73,18 +73,15 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             _method.ContainingType.IsTask()
             && !_method.Parameters.Any(parameter => parameter.Type.TypeKind == TypeKind.Delegate);
         var startsTask = _method.ReturnType.IsTask() && !isCombinator;
-        if (code.Context.Contracts.HasLenders && (isAwaited || startsTask))
-            code.Do(OpCode.Check, [.. HeldOperands()], isAwaited ? Boundary.Awaited : Boundary.Started);
+        if (code.Context.Contracts.HasLenders && startsTask && !isAwaited)
+            code.Do(OpCode.Check, [.. HeldOperands()], Boundary.Started);
     }
 
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
     public int LowerEnd(int result)
     {
         if (ReservationOf(result) is { } reservation)
-        {
-            var isUntested = call.Arguments is [{ Parent.Parent: IExpressionStatementOperation }, ..];
-            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), reservation], isUntested);
-        }
+            code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), reservation]);
 
         if (MayResizeReceiver)
             code.Do(OpCode.Resize, [call.Operands[0]]);
