@@ -181,6 +181,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
     private ShapeKind Classify() =>
         type switch
         {
+            { IsValueType: true } when HasTag("long") => ShapeKind.Library,
             _ when NumericTypes.IsNumeric(type) || type.SpecialType == SpecialType.System_Char => ShapeKind.Number,
             { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } =>
                 ShapeKind.Any,
