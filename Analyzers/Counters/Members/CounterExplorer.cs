@@ -171,7 +171,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             Counter = new(users.Counter, users.Collections)
             {
                 IsInvolved = users.IsInvolved,
-                IsPartial = isPartial,
+                IsPartial = callee => users.IsGetter(callee) || isPartial(callee),
                 IsSetting = users.IsSetting,
                 HasFreeKeys = hasFreeKeys,
                 Nestings = users.Nestings,
@@ -180,6 +180,9 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 Slots = users.Slots,
                 Movable = Movable,
                 IsShared = collection => MayOverlapItself(method) && CountingTypes.IsShared(type, collection, context),
+                RefusalBy = collection => Refusals.Of(collection, method, context),
+                IsMutable = list =>
+                    list is SourceType { Symbol: var declared } && CountingTypes.MayChangeElements(declared),
                 Recodes = CountingTypes.Recodes,
             },
             Flows = users.Flows,

@@ -21,7 +21,7 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
     public Dictionary<ISymbol, CounterChecks.Result> Results { get; } = new(SymbolEqualityComparer.Default);
 
     /// <summary>
-    /// The class around a nested collection knows nothing of the counter, and a helper nothing of the collection.
+    /// Another class that changes the collection knows nothing of the counter, and a helper nothing of the collection.
     /// So a change in either is shown at the member.
     /// </summary>
     public IEnumerable<Mismatch> ShownMismatches() =>
@@ -30,8 +30,7 @@ internal sealed class CounterMembers(CounterModel model, CounterExplorer explore
         )
         where !IsNeverCalled(member)
         from mismatch in ResultOf(member).Shown
-        let isInside = (_users.Nestings is not [] || _users.Helper is not null)
-            && new Verdict(FindingKind.CounterMismatch, mismatch.Site, null).InOwnCode(_users.Type) is null
+        let isInside = new Verdict(FindingKind.CounterMismatch, mismatch.Site, null).InOwnCode(_users.Type) is null
         select mismatch with
         {
             Member = member,

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Paths.Flows;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Counters.Members;
 
@@ -44,17 +45,20 @@ internal sealed class CounterUsers(
     /// <summary>The members that change the counter, and those that call one which uses no collection and so cannot be complete.</summary>
     public IEnumerable<IMethodSymbol> Updaters() =>
         Graphs.Closure(Mentioning([counter]).Where(member => Contains(member, IsUpdate)), member =>
-            Contains(member, IsCollectionUse)
-                ? []
-                : context
-                    .Index.Mentioning(member, onlyOwnType: true)
-                    .Where(caller => context.Callees.TryLower(caller) is not null)
+            Contains(member, IsCollectionUse) ? [] : OwnCallersOf(member)
         );
 
     /// <summary>The members that change the counter or use a collection in their own code.</summary>
     public IEnumerable<IMethodSymbol> DirectUsers() =>
         Mentioning([counter, .. collections.Keys, .. Slots])
+            .Union<IMethodSymbol>(Getters.SelectMany(OwnCallersOf), SymbolEqualityComparer.Default)
             .Where(member => Contains(member, instruction => IsUpdate(instruction) || IsCollectionUse(instruction)));
+
+    /// <summary>The getters and methods that may return one of the collections. A call of one is a use of that collection.</summary>
+    public List<IMethodSymbol> Getters =>
+        field ??= Graphs.Closure(Mentioning([.. collections.Keys]).Where(MayReturnCollection), getter =>
+            OwnCallersOf(getter).Where(MayReturnCollection)
+        );
 
     public IEnumerable<Site> UpdateSites() =>
         DirectUsers()
@@ -189,7 +193,32 @@ internal sealed class CounterUsers(
         );
 
     private bool IsCollectionUse(Instruction instruction) =>
-        instruction.Data is Field field && (collections.ContainsKey(field) || Slots.Contains(field));
+        instruction.Data is Field field
+            ? collections.ContainsKey(field) || Slots.Contains(field)
+            : IsGetter(instruction.Data as Callee);
+
+    public bool IsGetter(Callee? callee) =>
+        Getters is not []
+        && callee is MethodCallee { Method: var method }
+        && Getters.Exists(getter => SymbolFacts.Same(getter, method));
+
+    private IEnumerable<IMethodSymbol> OwnCallersOf(IMethodSymbol member) =>
+        context
+            .Index.Mentioning(member, onlyOwnType: true)
+            .Where(caller => context.Callees.TryLower(caller) is not null);
+
+    /// <summary>Its result has the type of one, or an interface that can change it, and need not be a copy.</summary>
+    private bool MayReturnCollection(IMethodSymbol member) =>
+        CountingTypes.MayChangeElements(member.ReturnType)
+        && collections.Keys.Any(one => one.Type?.IsSubtypeOf(context.TypeOf(member.ReturnType)) == true)
+        && MemberOperations
+            .Of(member, context)
+            .OfType<IReturnOperation>()
+            .Any(exit => !IsNew(exit.ReturnedValue?.WithoutConversions()));
+
+    private static bool IsNew(IOperation? value) =>
+        value is IObjectCreationOperation or ICollectionExpressionOperation
+        || (value as IInvocationOperation)?.TargetMethod.IsLibrary() == true;
 
     private bool Contains(IMethodSymbol member, Func<Instruction, bool> matches) =>
         context.Callees.TryLower(member) is { } code && CallTree.Contains(code.Body, matches, _ => false);

@@ -125,6 +125,10 @@ internal static class CountingTypes
             ? type.IsReferenceType && ModelTable.Shipped.HasTag("counts", type.Name, "*")
             : OwnQueues.IsQueue(type);
 
+    /// <summary>Whether code that has a collection under this type can insert or remove elements.</summary>
+    public static bool MayChangeElements(ITypeSymbol type) =>
+        IsCollection(type) || type.SelfAndBases().Any(part => part.MetadataName == "ICollection`1");
+
     private static bool IsViewOf(IFieldSymbol view, IFieldSymbol collection, LoweringContext context) =>
         ModelTable.Shipped.HasTag("views", view.Type.Name, "*")
         && context

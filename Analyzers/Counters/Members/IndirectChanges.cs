@@ -9,7 +9,8 @@ namespace MemTrace.Analyzers.Counters.Members;
 
 /// <summary>
 /// Finds the changes of a measured collection that the paths do not see: through a view that a call returns, as in
-/// <c>_set.GetViewBetween(low, high).Clear()</c>, through an array of collections, or by a property such as <c>Count</c>.
+/// <c>_set.GetViewBetween(low, high).Clear()</c>, through an array of collections, by a property such as <c>Count</c>,
+/// or in the members of another class.
 /// </summary>
 internal static class IndirectChanges
 {
@@ -19,28 +20,51 @@ internal static class IndirectChanges
         where IndirectTargetsOf(step).Any(target => SymbolFacts.Same(MemberOperations.MemberOf(target), collection))
         select SourceSite.Of(step.Syntax);
 
-    private static IEnumerable<IOperation?> IndirectTargetsOf(IOperation step) =>
+    /// <summary>Whether another class changes a collection that it reads from a field or a getter.</summary>
+    public static bool IsChangedOutside(ISymbol access, LoweringContext context) =>
+        !access.IsPrivateCode()
+        && context
+            .Index.Mentioning(access)
+            .Where(user => !SymbolFacts.Same(user.OutermostType(), access.OutermostType()))
+            .SelectMany(user => MemberOperations.Of(user, context))
+            .SelectMany(ChangedBy)
+            .SelectMany(ValuesOf)
+            .Any(value => SymbolFacts.Same(MemberOperations.MemberOf(value), access));
+
+    private static IEnumerable<IOperation?> ChangedBy(IOperation step) =>
         step switch
         {
-            IInvocationOperation call when call.TargetMethod.KnownOperation()?.MayChange == true => Behind(
-                call.Instance ?? call.Arguments.FirstOrDefault()?.Value
-            ),
+            IInvocationOperation call when call.TargetMethod.KnownOperation()?.MayChange == true =>
+            [
+                call.Instance ?? call.Arguments.FirstOrDefault()?.Value,
+            ],
             IAssignmentOperation { Target: IPropertyReferenceOperation { Property.SetMethod: { } setter } target }
-                when setter.KnownOperation() is { MayChange: true } operation => operation.Inserts
-                ? Behind(target.Instance)
-                : [target.Instance],
+                when setter.KnownOperation()?.MayChange == true => [target.Instance],
+            IArgumentOperation { Parameter: { } given } argument
+                when !given.ContainingSymbol.IsLibrary() && CountingTypes.MayChangeElements(given.Type) =>
+            [
+                argument.Value,
+            ],
             _ => [],
         };
 
+    /// <summary>A value, and what its local or its conversion stands for.</summary>
+    private static List<IOperation?> ValuesOf(IOperation? receiver) => Graphs.Closure([receiver], value => value switch
+            {
+                ILocalReferenceOperation local => MemberOperations.ValuesOf(local),
+                IConversionOperation conversion => [conversion.Operand],
+                _ => [],
+            });
+
+    private static IEnumerable<IOperation?> IndirectTargetsOf(IOperation step) =>
+        step is IAssignmentOperation { Target: IPropertyReferenceOperation { Property.SetMethod: { } setter } }
+        && setter.KnownOperation()?.Inserts == false
+            ? ChangedBy(step)
+            : ChangedBy(step).SelectMany(Behind);
+
     /// <summary>The collections that a view or an array stands for, also if a local has it.</summary>
     private static IEnumerable<IOperation?> Behind(IOperation? receiver) =>
-        Graphs
-            .Closure([receiver], value => value switch
-                {
-                    ILocalReferenceOperation local => MemberOperations.ValuesOf(local),
-                    IConversionOperation conversion => [conversion.Operand],
-                    _ => [],
-                })
+        ValuesOf(receiver)
             .SelectMany<IOperation?, IOperation?>(value =>
                 value switch
                 {

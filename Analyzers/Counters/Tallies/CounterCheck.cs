@@ -152,6 +152,15 @@ internal sealed class CounterCheck(List<Measure> measures, List<SizeSample> samp
             {
                 Doubt = path.DoubtHere(Remedy.ChangeBoth.For($"{callee.Words} may update it")),
             };
+        if (!callee.IsLibrary && scope.MayBeChangedBy(state, call))
+            _mismatches.Add(
+                new(
+                    MismatchKind.Unclear,
+                    path.Site,
+                    path.Node,
+                    Remedy.ChangeBoth.For($"MemTrace does not know what {callee.Words} does")
+                )
+            );
         if (!callee.IsLibrary || call.Arguments is not [var first, ..] || scope.CollectionOf(state, first) is null)
             return;
 

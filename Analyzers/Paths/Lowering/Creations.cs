@@ -29,6 +29,10 @@ internal static class Creations
         return null;
     }
 
+    /// <summary>The same for the value of a field.</summary>
+    public static IOperation? OfVariable(LoweringContext context, ISymbol variable) =>
+        ValuesOf(context, variable) is [var only] ? Of(context, Bind(context, only)) : null;
+
     /// <summary>The constructors of the objects in a field, as in <c>readonly ISink _sink = new Hasher();</c>. None if it may get any other value.</summary>
     public static List<IMethodSymbol> ConstructorsFor(LoweringContext context, ISymbol field)
     {

@@ -119,7 +119,7 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
             "findOld" => Find(operand!, presumed: true),
             "findNew" => Find(operand!, presumed: false),
             "peek" => Peek(operand!),
-            "isFull" => Value.Of(IsResultRead() && !path.IsZero(Question())),
+            "isFull" => Value.Of(IsFull()),
             "insert" when operand is Symbol entry => Insert(entry),
             "remove" when operand is Symbol entry => Remove(entry),
             "refuse" when operand is Symbol entry => Raise(entry, ChangeKind.Refused),
@@ -348,6 +348,17 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
     {
         foreach (var check in path.Checks)
             check.OnElement(path, change);
+    }
+
+    /// <summary>Code that reads the result expects a refusal. Code that ignores it is right only if there is room.</summary>
+    private bool IsFull()
+    {
+        var refusal = IsResultRead() ? Refusal.Reachable : Scope.RefusalBy(collection);
+        if (refusal == Refusal.Never || path.IsZero(Question()))
+            return false;
+        if (refusal == Refusal.Unknown)
+            path.Doubt(Remedy.HandleRefusal.For("the collection may be full, and refuse the element"));
+        return true;
     }
 
     /// <summary>A free answer. The other path of its fork repeats the instruction, and must get the same symbol.</summary>

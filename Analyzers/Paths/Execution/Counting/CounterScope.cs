@@ -28,8 +28,14 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
     /// <summary>Other calls may insert into a collection while a member awaits.</summary>
     public Func<Field, bool> IsShared { get; init; } = _ => false;
 
+    /// <summary>Whether a collection can be full when the member offers it an element.</summary>
+    public Func<Field, Refusal> RefusalBy { get; init; } = _ => Refusal.Unknown;
+
     /// <summary>The collections that another field could take over with all their elements.</summary>
     public List<Field> Movable { get; init; } = [];
+
+    /// <summary>Whether code that has a collection under a type can insert or remove elements.</summary>
+    public Func<IrType?, bool> IsMutable { get; init; } = _ => false;
 
     /// <summary>Whether a call gives a result whose length differs from that of its input.</summary>
     public Func<UnknownCall, bool> Recodes { get; init; } = _ => false;
@@ -131,6 +137,14 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
             );
     }
 
+    /// <summary>Whether a call that is not run, nor checked by itself, gets a collection under a type that can change it.</summary>
+    public bool MayBeChangedBy(State state, UnknownCall call) =>
+        !IsInvolved(call.Callee)
+        && call.Arguments.Where(
+                (argument, i) => CollectionOf(state, argument) is not null && IsMutable(call.Callee.TypeOfArgument(i))
+            )
+            .Any();
+
     /// <summary>Whether a store changes the number that is followed. A constructor may have just created the helper.</summary>
     public bool IsUpdate(State state, Store store)
     {
@@ -145,6 +159,15 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
     /// <summary>The collections inside a field, or else that field itself.</summary>
     public IEnumerable<Field> Innermost(Field outer) =>
         Nestings.Where(nesting => nesting.Outer == outer).Select(nesting => nesting.Inner).DefaultIfEmpty(outer);
+}
+
+internal enum Refusal
+{
+    Never,
+    Unknown,
+
+    /// <summary>The collection is bounded, and nothing makes sure that it has room.</summary>
+    Reachable,
 }
 
 /// <summary>A function of the program that gives a number and is not run. It is presumed to be pure, as a size must be.</summary>

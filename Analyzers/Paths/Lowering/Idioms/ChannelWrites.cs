@@ -20,7 +20,7 @@ internal static class ChannelWrites
             return lowerCall();
         if (call.Method.Name == "TryWrite" && MayAlwaysAccept(code, writer))
             return WithDoubtedRefusal(code, lowerCall());
-        if (DroppingCreation(code.Context, writer) is not { } creation)
+        if (Creations.Of(code.Context, writer) is not IInvocationOperation creation || !Drops(code.Context, creation))
             return lowerCall();
         var callback = creation.Arguments is [_, var given] ? CallbackIn(code, given.Value) : _ => { };
         if (callback is null)
@@ -96,9 +96,9 @@ internal static class ChannelWrites
         }
     }
 
-    private static IInvocationOperation? DroppingCreation(LoweringContext context, IOperation writer) =>
-        Creations.Of(context, writer)
-            is IInvocationOperation { TargetMethod.Name: "CreateBounded", Arguments: [var first, ..] } creation
+    /// <summary>Whether a call creates a channel that drops an element when it is full.</summary>
+    public static bool Drops(LoweringContext context, IInvocationOperation creation) =>
+        creation is { TargetMethod.Name: "CreateBounded", Arguments: [var first, ..] }
         && Creations.Of(context, first.Value) is IObjectCreationOperation { Initializer: { } options }
         && options.Initializers.Any(option =>
             // The value zero is 'Wait'.
@@ -108,9 +108,7 @@ internal static class ChannelWrites
                     Target: IPropertyReferenceOperation { Property.Name: "FullMode" },
                     Value.ConstantValue: { HasValue: true, Value: not 0 },
                 }
-        )
-            ? creation
-            : null;
+        );
 
     /// <summary>A member that also looks at the reader may write only while there is room.</summary>
     private static bool MayMakeRoom(IOperation write) =>
