@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.Analyzers.Common;
 
@@ -16,9 +17,26 @@ internal static class Mentions
     public static SyntaxToken[] TokensOf(SyntaxTree tree, string name) =>
         FileWords.Of(tree)[name == MemberNames.Indexer ? FileWords.Bracket : name];
 
-    /// <summary>The members that use a name. A type stands for its header.</summary>
-    public static IEnumerable<MemberDeclarationSyntax> In(SyntaxTree tree, string name) =>
-        TokensOf(tree, name).Where(IsUse).Select(MemberAround).OfType<MemberDeclarationSyntax>().Distinct();
+    /// <summary>The same for a part of the file. Its cost does not grow with the other parts.</summary>
+    public static IEnumerable<SyntaxToken> TokensIn(SyntaxTree tree, string name, TextSpan part)
+    {
+        var tokens = TokensOf(tree, name);
+        var byStart = Comparer<SyntaxToken>.Create((token, _) => token.SpanStart < part.Start ? -1 : 1);
+        for (
+            var i = ~Array.BinarySearch(tokens, default, byStart);
+            i < tokens.Length && part.Contains(tokens[i].Span);
+            i++
+        )
+            yield return tokens[i];
+    }
+
+    /// <summary>The members that use a name, in a file or in a part of it. A type stands for its header.</summary>
+    public static IEnumerable<MemberDeclarationSyntax> In(SyntaxTree tree, string name, TextSpan? part = null) =>
+        (part is { } span ? TokensIn(tree, name, span) : TokensOf(tree, name))
+            .Where(IsUse)
+            .Select(MemberAround)
+            .OfType<MemberDeclarationSyntax>()
+            .Distinct();
 
     /// <summary>The methods, properties and indexers that have a name.</summary>
     public static IEnumerable<MemberDeclarationSyntax> DeclaredIn(SyntaxTree tree, string name) =>
@@ -60,7 +78,7 @@ internal static class Mentions
     /// <summary>Whether a member that names a type may also call a constructor of it.</summary>
     public static bool MayConstruct(MemberDeclarationSyntax member, string type)
     {
-        var creations = TokensOf(member.SyntaxTree, UnnamedConstructor).Where(word => member.Span.Contains(word.Span));
+        var creations = TokensIn(member.SyntaxTree, UnnamedConstructor, member.Span);
         return member is TypeDeclarationSyntax or ConstructorDeclarationSyntax || creations.Any(MayBeOfType);
 
         bool MayBeOfType(SyntaxToken word) =>

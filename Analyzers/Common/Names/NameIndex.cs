@@ -23,12 +23,16 @@ internal sealed class NameIndex(IReadOnlyList<SyntaxReference> parts)
         _users.TryGetValue(name, out var known)
             ? known
             : _users[name] = [
-                .. InParts(name, file => Mentions.In(file, name)).Where(member => member is not TypeDeclarationSyntax),
+                .. InParts(name, part => Mentions.In(part.SyntaxTree, name, part.Span))
+                    .Where(member => member is not TypeDeclarationSyntax),
             ];
 
     public IEnumerable<IdentifierNameSyntax> UsesOf(string name) =>
-        InParts(name, file =>
-            Mentions.TokensOf(file, name).Select(token => token.Parent).OfType<IdentifierNameSyntax>()
+        InParts(name, part =>
+            Mentions
+                .TokensIn(part.SyntaxTree, name, part.Span)
+                .Select(token => token.Parent)
+                .OfType<IdentifierNameSyntax>()
         );
 
     /// <summary>Whether a member mentions the name, or mentions another member that does.</summary>
@@ -51,10 +55,9 @@ internal sealed class NameIndex(IReadOnlyList<SyntaxReference> parts)
             || members.Contains(declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? declaration);
     }
 
-    private IEnumerable<T> InParts<T>(string name, Func<SyntaxTree, IEnumerable<T>> find)
-        where T : SyntaxNode
+    private IEnumerable<T> InParts<T>(string name, Func<SyntaxReference, IEnumerable<T>> find)
     {
         _searched.Add(name);
-        return parts.SelectMany(part => find(part.SyntaxTree).Where(node => part.Span.Contains(node.Span)));
+        return parts.SelectMany(find);
     }
 }

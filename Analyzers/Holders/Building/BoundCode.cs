@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Reuse;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Text;
 
 namespace MemTrace.Analyzers.Holders.Building;
 
@@ -66,19 +67,24 @@ internal sealed class BoundCode(LinkedProjects projects, Func<Compilation, Synta
         ReplacementOf(code) is { } body && body.After.Contains(code) ? body.Before : code;
 
     /// <summary>The tokens that an original file has after its edits, in their order.</summary>
-    public IEnumerable<SyntaxToken> TokensOf(SyntaxTree file, string word) =>
-        Edits.Of(file) is { Bodies: [_, ..] } edit ? TokensAfter(edit, word) : Mentions.TokensOf(file, word);
+    public IEnumerable<SyntaxToken> TokensOf(SyntaxTree file, string word) => TokensOf(file, word, new(0, file.Length));
 
-    private static IEnumerable<SyntaxToken> TokensAfter(BodyEdits edit, string word)
+    /// <summary>The same for a part of the original file.</summary>
+    public IEnumerable<SyntaxToken> TokensOf(SyntaxTree file, string word, TextSpan part) =>
+        Edits.Of(file) is { Bodies: [_, ..] } edit
+            ? TokensAfter(edit, word, part)
+            : Mentions.TokensIn(file, word, part);
+
+    private static IEnumerable<SyntaxToken> TokensAfter(BodyEdits edit, string word, TextSpan part)
     {
         var kept =
-            from token in Mentions.TokensOf(edit.Before, word)
+            from token in Mentions.TokensIn(edit.Before, word, part)
             where !edit.Bodies.Exists(body => body.Before.Span.Contains(token.Span))
             select (Token: token, Position: token.SpanStart);
         var typed =
             from token in Mentions.TokensOf(edit.After, word)
             from body in edit.Bodies
-            where body.After.Span.Contains(token.Span)
+            where body.After.Span.Contains(token.Span) && part.Contains(body.Before.Span)
             select (Token: token, Position: body.Before.SpanStart);
         return kept.Concat(typed).OrderBy(found => found.Position).Select(found => found.Token);
     }

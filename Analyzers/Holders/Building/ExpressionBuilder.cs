@@ -75,6 +75,10 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             IConversionOperation conversion => Convert(conversion),
             IAwaitOperation wait => Await(wait),
             IConditionalOperation choice => Conditional(choice),
+            ICoalesceOperation { ValueConversion.MethodSymbol: { } conversion } either => Choose(
+                writer.Link(member.Calls.Convert(member.Evaluate(either.Value), conversion), writer.Value(either.Type)),
+                either.WhenNull
+            ),
             ICoalesceOperation either => Choose(writer.Value(either.Type), either.Value, either.WhenNull),
             ISwitchExpressionOperation choice => Switch(choice),
             IIsPatternOperation test => member.Places.Match(test.Pattern, member.Evaluate(test.Value)),
@@ -99,7 +103,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 operation.ChildOperations.FirstOrDefault()
             ),
             IArgumentOperation argument => member.Evaluate(argument.Value),
-            ISpreadOperation spread => Spread(member.Evaluate(spread.Operand)),
+            ISpreadOperation spread => member.Calls.Convert(Spread(spread), spread.ElementConversion.MethodSymbol),
             _ => Derive(operation, EdgeKind.Move),
         };
 
@@ -113,12 +117,18 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
             return member.Calls.Implicit(method, null, left, right).Results[0];
         if (type?.SpecialType == SpecialType.System_String)
             return Text([left, right]);
-        if (kind is BinaryOperatorKind.Multiply or BinaryOperatorKind.LeftShift)
+        var result = writer.Value(type);
+
+        // The remainder of a 'BigInteger' need not have the bytes of its operands.
+        var isPossible = result?.Shape.Kind == ShapeKind.Library;
+        if (!isPossible && kind is BinaryOperatorKind.Multiply or BinaryOperatorKind.LeftShift)
             return Multiply(left, right, kind == BinaryOperatorKind.Multiply ? ConstantIn(operation) : null, type);
+        writer.Link(left, result, isPossible: isPossible);
         return writer.Link(
             right,
-            writer.Link(left, writer.Value(type)),
-            kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move
+            result,
+            kind == BinaryOperatorKind.Subtract ? EdgeKind.Negate : EdgeKind.Move,
+            isPossible: isPossible
         );
     }
 
@@ -260,14 +270,16 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         return Elements(created, elements);
     }
 
-    private Node? Spread(Node? collection)
+    private Node? Spread(ISpreadOperation spread)
     {
-        if (collection?.Shape is not { Kind: ShapeKind.Object, Parts: [] })
+        var collection = member.Evaluate(spread.Operand);
+        if (collection?.Shape is not { Kind: ShapeKind.Object, Parts: [], Type: var type })
             return collection;
-        var sequence = collection.Shape.Type.AllInterfaces.FirstOrDefault(type => type.MetadataName == "IEnumerable`1");
-        if (sequence is null)
-            writer.LeaveUnchecked([collection], $"a spread of '{collection.Shape.Type.Name}' gets them");
-        return writer.LinkAll([collection, member.Calls.Enumerate(collection, sequence)], writer.Value(sequence));
+        if (type.AllInterfaces.FirstOrDefault(parent => parent.MetadataName == "IEnumerable`1") is { } sequence)
+            return writer.LinkAll([collection, member.Calls.Enumerate(collection, sequence)], writer.Value(sequence));
+        var start = CallBuilder.Find(type, WellKnownMemberNames.GetEnumeratorMethodName, 0, spread);
+        var current = CallBuilder.Find(start?.ReturnType, WellKnownMemberNames.CurrentPropertyName, 0, spread);
+        return member.Calls.Unwrap(collection, start, current);
     }
 
     private Node? Elements(Node? collection, IEnumerable<Node?> elements) =>
@@ -285,8 +297,8 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     private Node? Convert(IConversionOperation conversion)
     {
         var value = member.Evaluate(conversion.Operand);
-        if (conversion.OperatorMethod is { } method && !method.IsLibrary())
-            return member.Calls.Implicit(method, null, value).Results[0];
+        if (conversion.OperatorMethod?.IsLibrary() == false)
+            return member.Calls.Convert(value, conversion.OperatorMethod);
         if (value?.Shape.Kind == ShapeKind.Object && member.Calls.Enumerate(value, conversion.Type) is { } elements)
             return writer.LinkAll([value, elements], writer.Value(conversion.Type));
         return conversion.Conversion.IsImplicit ? value : writer.Link(value, writer.Value(conversion.Type));

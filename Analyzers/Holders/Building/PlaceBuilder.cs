@@ -90,7 +90,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
             case ITupleOperation tuple:
                 foreach (
                     var (element, part) in tuple.Elements.Zip(
-                        Deconstruct(value, tuple.Elements.Length),
+                        Deconstruct(value, tuple.Elements.Length, tuple),
                         ValueTuple.Create
                     )
                 )
@@ -146,11 +146,13 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
     public Node? Match(IPatternOperation pattern, Node? value)
     {
         member.Variables.Define(pattern, value);
-        var narrowed = writer.Link(value, writer.Value(pattern.NarrowedType));
+        // A slice may have another type than its list.
+        var narrowed =
+            pattern is ISlicePatternOperation ? value : writer.Link(value, writer.Value(pattern.NarrowedType));
         var inner = pattern.ChildOperations.OfType<IPatternOperation>().ToList();
         var parts =
             pattern is IRecursivePatternOperation && inner.Count > 0
-                ? Deconstruct(narrowed, inner.Count)
+                ? Deconstruct(narrowed, inner.Count, pattern)
                 : inner.Select(subpattern => PartFor(subpattern, narrowed));
         foreach (var (subpattern, part) in inner.Zip(parts, ValueTuple.Create))
             Match(subpattern, part);
@@ -260,18 +262,13 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
         parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor } owner
         && !SymbolFacts.Same(owner, writer.Member.Symbol);
 
-    private IEnumerable<Node?> Deconstruct(Node? value, int count)
+    private IEnumerable<Node?> Deconstruct(Node? value, int count, IOperation code)
     {
         if (value?.Shape.Layers.FirstOrDefault(layer => layer.Kind == ShapeKind.Tuple) is { } tuple)
             return tuple.Parts.Select((part, position) => writer.Load(value, AccessSlot.At(position), part.Type));
-        var method = value
-            ?.Shape.Type.SelfAndBases()
-            .SelectMany(type => type.GetMembers(WellKnownMemberNames.DeconstructMethodName))
-            .OfType<IMethodSymbol>()
-            .FirstOrDefault(one => one.Parameters.Length == count);
-        if (method is not null)
-            return member.Calls.Implicit(method, value).Results.Skip(1);
-        writer.LeaveUnchecked([value], "an extension method or 'ITuple' deconstructs them");
+        if (CallBuilder.Find(value?.Shape.Type, WellKnownMemberNames.DeconstructMethodName, count, code) is { } method)
+            return member.Calls.Implicit(method, value).Results.Skip(method.ReducedFrom is null ? 1 : 2);
+        writer.LeaveUnchecked([value], "'ITuple' deconstructs them");
         return new Node?[count];
     }
 }

@@ -115,7 +115,11 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
             AwaitElements(loop, collection);
         writer.Syntax = loop.Collection.Syntax;
         var elements = member.Calls.Unwrap(collection, info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod);
-        member.Places.Assign(loop.LoopControlVariable, member.Places.ElementOf(elements, info.ElementType));
+        var element = member.Places.ElementOf(elements, info.ElementType);
+        member.Places.Assign(
+            loop.LoopControlVariable,
+            member.Calls.Convert(element, info.ElementConversion.MethodSymbol)
+        );
 
         // A lazy sequence has only its current element.
         _enumerated.Push(collection?.Shape.IsLazy == true ? null : collection);

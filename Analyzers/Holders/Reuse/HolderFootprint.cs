@@ -69,7 +69,7 @@ internal sealed class HolderFootprint(FileEdits edits)
             });
 
     private static IEnumerable<SyntaxToken> TokensIn(SyntaxNode body, string name) =>
-        Mentions.TokensOf(body.SyntaxTree, name).Where(token => body.Span.Contains(token.Span));
+        Mentions.TokensIn(body.SyntaxTree, name, body.Span);
 
     private static IEnumerable<int> KindsOfMentions(SyntaxNode body, string name) =>
         TokensIn(body, name).Select(token => token.Parent!.RawKind);
@@ -97,7 +97,7 @@ internal sealed class HolderFootprint(FileEdits edits)
         var project = later.Projects.Projects.Last(one => one.Compilation.ContainsSyntaxTree(edit.After));
         var uses =
             from search in _searches
-            from word in UserSearch.WordsFor(search.Key)
+            from word in later.Users.WordsFor(search.Key)
             from body in edit.Bodies
             from token in TokensIn(body.After, word)
             where
