@@ -42,6 +42,14 @@ internal sealed class PointGraph
     /// <summary>An exception leaves the function.</summary>
     public Point Thrown { get; } = new(int.MaxValue);
 
+    /// <summary>The points that can run right before each point.</summary>
+    public ILookup<Point, Point> Previous =>
+        field ??= (
+            from point in Graphs.Closure(_starts.Values, point => point.NextOrHandler)
+            from next in point.NextOrHandler
+            select (point, next)
+        ).ToLookup(step => step.next, step => step.point);
+
     public static IEnumerable<IOperation> StatementsOf(BasicBlock block) =>
         block.BranchValue is { } last ? block.Operations.Append(last) : block.Operations;
 
