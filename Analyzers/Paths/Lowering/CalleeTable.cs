@@ -44,7 +44,7 @@ internal sealed class CalleeTable(LoweringContext context)
         };
     }
 
-    /// <summary>The lowered member. Null if it has no body in this compilation, or does not compile.</summary>
+    /// <summary>The lowered member. Null if it has no body in this compilation, does not compile, or exceeds a <see cref="Common.Syntax.MemberSize"/>.</summary>
     public MemberLowering? Lower(IMethodSymbol method)
     {
         if (!_members.TryGetValue(method = method.Definition(), out var member))

@@ -1,14 +1,16 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Rules.Undecided;
 
-/// <summary>The flow from a lender has reached a limit, or the paths of a member have used up their budget.</summary>
+/// <summary>The flow from a lender has reached a limit, the paths of a member have used up their budget, or a member is too large.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT5002AnalysisStopped)
 {
@@ -17,7 +19,7 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
     private protected override void Register(RuleContext context)
     {
         HolderReporting.Register(context, Descriptor);
-        if (context.Contracts is not null)
+        if (HolderReporting.MayHaveHolders(context))
             context.Start.RegisterSemanticModelAction(file => ReportMembers(context.Analysis, file));
     }
 
@@ -29,19 +31,31 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
             return;
 
         var options = AnalysisOptions.For(file.Options.AnalyzerConfigOptionsProvider, model.SyntaxTree);
-        var places =
+        var unfinished =
             from finding in analysis.Findings(model, options, cancellation)
             where finding.IsOutOfBudget && finding.Location.SourceTree == model.SyntaxTree
-            where !GeneratedCode.Contains(finding.Location, analysis.Compilation)
-            select finding.Location;
-        foreach (var place in places.Distinct())
+            select (Place: finding.Location, Cause: "too many paths, and some are not checked");
+        var places = unfinished
+            .Concat(LargeMembersIn(model.SyntaxTree.GetRoot(cancellation)))
+            .Where(stop => !GeneratedCode.Contains(stop.Place, analysis.Compilation));
+        foreach (var (place, cause) in places.Distinct())
         {
             var member = MemberAt(place, model, cancellation);
             var part = MemberPart.In(member, LimitEntries.Paths);
             if (!analysis.Holders(cancellation).Acceptances.HasEntryForPart(Descriptor, place, part))
-                file.ReportDiagnostic(DiagnosticFor(member, place, part));
+                file.ReportDiagnostic(DiagnosticFor(member, place, part, cause));
         }
     }
+
+    private static IEnumerable<(Location Place, string Cause)> LargeMembersIn(SyntaxNode file) =>
+        from member in Declarations
+            .TypesIn(file)
+            .SelectMany(type => type.Members)
+            .Concat(file.ChildNodes().OfType<GlobalStatementSyntax>().Take(1))
+        let excess = MemberSize.ExcessAround(member)
+        where excess is not null
+        let name = member.ChildTokens().FirstOrDefault(token => token.IsKind(SyntaxKind.IdentifierToken))
+        select ((name.Parent is null ? member.GetFirstToken() : name).GetLocation(), $"{excess}, and is not checked");
 
     /// <summary>A lambda or a local function is a part of its member.</summary>
     private static ISymbol MemberAt(Location place, SemanticModel model, CancellationToken cancellation) =>
@@ -54,13 +68,13 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
             .FirstOrDefault(symbol => symbol is not null)
         ?? model.Compilation.Assembly;
 
-    private Diagnostic DiagnosticFor(ISymbol member, Location place, MemberPart? part) =>
+    private Diagnostic DiagnosticFor(ISymbol member, Location place, MemberPart? part, string cause) =>
         Diagnostic.Create(
             Descriptor,
             place,
             part?.AddTo(ImmutableDictionary<string, string?>.Empty),
             $"'{MemberWords.Of(member)}'",
-            ": the member has too many paths, and some are not checked",
+            $": the member has {cause}",
             $"{Remedies.For(Remedy.SplitMember)}, or suppress MT5002 here"
         );
 }

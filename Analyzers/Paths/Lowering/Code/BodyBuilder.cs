@@ -146,6 +146,7 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
     private Site? MoveTo(SyntaxNode node)
     {
         RuntimeHelpers.EnsureSufficientExecutionStack();
+        Context.Cancellation.ThrowIfCancellationRequested();
         var outer = Site;
         Site = SourceSite.Of(
             node.Parent is ConditionalAccessExpressionSyntax whole && whole.WhenNotNull == node ? whole : node

@@ -94,6 +94,8 @@ internal sealed class MemberLowering
         if (method.IsAbstract || method.IsNested() || context.Callees.DeclarationOf(method) is not { } declaration)
             return null;
         var isConstructor = method.MethodKind is MethodKind.Constructor or MethodKind.StaticConstructor;
+        if (IsTooLarge(declaration) || (isConstructor && InitializersOf(method).Any(IsTooLarge)))
+            return null;
         var body = method.IsImplicitlyDeclared && declaration is not CompilationUnitSyntax ? null : Bind(declaration);
         if (body is null && !isConstructor)
             return null;
@@ -114,6 +116,8 @@ internal sealed class MemberLowering
 
         context.Project.Statistics.CountLoweredBody();
         return new(context, method, declaration, body, initializers, functions);
+
+        static bool IsTooLarge(SyntaxNode code) => MemberSize.ExcessAround(code) is not null;
 
         IOperation? Bind(SyntaxNode node) => context.ModelOf(node.SyntaxTree).GetOperation(node, context.Cancellation);
     }

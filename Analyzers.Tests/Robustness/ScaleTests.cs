@@ -1,0 +1,117 @@
+using MemTrace.Analyzers.Common.Syntax;
+using MemTrace.Analyzers.Holders;
+using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.States;
+using MemTrace.Analyzers.Tests.Holders;
+using Microsoft.CodeAnalysis;
+
+namespace MemTrace.Analyzers.Tests.Robustness;
+
+/// <summary>The work of the holder analysis grows with its input, and no faster. The bytes that it allocates stand for that work.</summary>
+public sealed class ScaleTests
+{
+    private const string Cache = "public interface ICache { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }";
+
+    [Theory]
+    [InlineData("x += copy[#];")]
+    [InlineData("if (x == #) x += copy[#];")]
+    [InlineData("if (x == #) { if (copy[0] > 0) x--; copy = x > 9 ? copy : null; }")]
+    [InlineData("var part# = copy[#..]; Console.Write(part#[0]);")]
+    [InlineData("Array.Exists(copy, one => { var limit = x; if (one > 0) limit = #; return one > limit; });")]
+    [InlineData("try { x += copy[#]; } catch (IOException) { x = 0; }")]
+    public void Work_is_in_proportion_to_the_length_of_a_member(string statement) =>
+        AssertLinear(count => Reader(Repeat(statement, count)));
+
+    [Theory]
+    [InlineData("private", "")]
+    [InlineData("public", "")]
+    [InlineData("private", "public void Drop() => _kept.Clear();")]
+    [InlineData("public", "public void Drop() => _kept.Clear();")]
+    public void Work_is_in_proportion_to_the_holders(string access, string members) =>
+        AssertLinear(count =>
+            Repeat(
+                $"class R#(ICache cache) {{ {access} readonly List<byte[]> _kept = new(); public void Use() => _kept.Add(cache.Get(#).ToArray()); {members} }}",
+                count
+            )
+        );
+
+    /// <summary>Each branch may replace the value, so the first one reaches the store only if no statement always replaces it.</summary>
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("copy = new byte[x];", false)]
+    public void A_value_passes_many_other_definitions(string between, bool isKept)
+    {
+        var branches = Repeat("if (copy.Length == x + #) copy = new byte[x];", 60);
+        var holders = HolderRun.In(Project(Reader(branches + between + branches)));
+
+        Assert.Equal(isKept, holders.Any(holder => holder.State == HolderState.Uncounted));
+    }
+
+    [Theory]
+    [InlineData("x++;", "", MemberSize.MaxStatements - 2, "MT1010 MT1010")]
+    [InlineData("x++;", "", MemberSize.MaxStatements - 1, "MT5002 MT1010")]
+    [InlineData("if (x > #) {", "}", 200, "MT1010 MT1010")]
+    [InlineData("if (x > #) {", "}", MemberSize.MaxDepth / 2, "MT5002 MT1010")]
+    public async Task A_member_above_a_limit_is_named_and_the_others_are_checked(
+        string opening,
+        string closing,
+        int count,
+        string expected
+    )
+    {
+        var other = Reader("").Replace("Reader", "Other", StringComparison.Ordinal);
+
+        Assert.Equal(
+            expected,
+            await HolderRun.RulesInAsync(Cache + Reader(Repeat(opening, count) + Repeat(closing, count)) + other)
+        );
+    }
+
+    [Fact]
+    public void A_canceled_run_does_not_finish_its_member()
+    {
+        var project = Project(Reader(Repeat("if (x == #) x += copy[#];", 500)));
+        using var source = new CancellationTokenSource();
+        var projects = HolderRun.GraphOf(project).Projects;
+        var graph = new FlowGraph(projects, (owner, file) => owner.GetSemanticModel(file), source.Token);
+        var method = project
+            .GetSymbolsWithName("Use", cancellationToken: HolderRun.Token)
+            .OfType<IMethodSymbol>()
+            .Single();
+        var members = new MemberGraph(new(method, projects.Projects[0]), null);
+        var builder = new MemberBuilder(
+            new(graph, members, method.DeclaringSyntaxReferences[0].GetSyntax(HolderRun.Token))
+        );
+        var body = project
+            .GetSemanticModel(method.Locations[0].SourceTree!)
+            .GetOperation(method.DeclaringSyntaxReferences[0].GetSyntax(HolderRun.Token), HolderRun.Token);
+        source.Cancel();
+
+        Assert.Throws<OperationCanceledException>(() => builder.Evaluate(body));
+        Assert.Empty(members.Calls);
+    }
+
+    private static void AssertLinear(Func<int, string> program)
+    {
+        WorkFor(program(5));
+        var (small, large) = (WorkFor(program(100)), WorkFor(program(800)));
+
+        Assert.InRange((double)large / small, 1, 8 * 1.5);
+    }
+
+    private static long WorkFor(string source)
+    {
+        var graph = HolderRun.GraphOf(Project(source));
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        Assert.Contains(HolderAnalysis.Run(graph), holder => holder.State == HolderState.Uncounted);
+        return GC.GetAllocatedBytesForCurrentThread() - before;
+    }
+
+    private static Compilation Project(string source) => HolderRun.Project("App", Cache + source);
+
+    private static string Reader(string statements) =>
+        $"class Reader(ICache cache) {{ readonly List<byte[]> _kept = new(); public async Task Use(int x) {{ var copy = cache.Get(1).ToArray(); {statements} _kept.Add(copy); }} }}";
+
+    private static string Repeat(string code, int count) =>
+        string.Join('\n', Enumerable.Range(0, count).Select(i => code.Replace("#", $"{i}", StringComparison.Ordinal)));
+}
