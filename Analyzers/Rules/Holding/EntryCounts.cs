@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -38,7 +39,10 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
             && entry.Part is null
                 ? type.GetMembers().OfType<IFieldSymbol>().Count()
                 : 1,
-            { Part: LimitEntries.Paths } => inTarget.Any(finding => finding.IsOutOfBudget) ? 1 : 0,
+            { Part: LimitEntries.Paths } => inTarget.Any(finding => finding.IsOutOfBudget)
+            || target.Declarations.Any(code => MemberSize.ExcessAround(code.GetSyntax(cancellation)) is not null)
+                ? 1
+                : 0,
             { Part: { } part } => holders.Concat(borrows).Contains(new MemberPart(target.Member, part)) ? 1 : 0,
             var entry => (entry.IsOf(Descriptors.MT1007BorrowKept) ? borrows : holders).Distinct().Count(),
         };
