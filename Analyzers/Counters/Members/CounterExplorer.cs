@@ -106,14 +106,12 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 model.Measures,
                 model.Samples,
                 RoleOf(method, model.Users.Counter),
-                new(_runningTotals)
-            )
-            {
-                Slots = model.Users.Slots,
-                Nodes = new(replacements),
-            };
+                new(_runningTotals),
+                model.Users.Slots,
+                new(replacements)
+            );
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
-            HasMatchedRemoval |= check.SubtractsRemovals;
+            HasMatchedRemoval |= check.Tallies.SubtractsRemovals;
             needsDetail |= check.ResetsAfterRemovals || check.AssignsCounter;
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))

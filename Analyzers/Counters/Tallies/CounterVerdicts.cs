@@ -30,11 +30,11 @@ internal static class CounterVerdicts
 
         Mismatch Weigh(List<Mismatch> same)
         {
-            if (!exploration.Effort.RanOutOfBudget && check.IsNeverCounted(same[0]))
+            if (!exploration.Effort.RanOutOfBudget && check.Tallies.IsNeverCounted(same[0]))
                 return same[0];
             HashSet<PathNode> events =
             [
-                .. check.Events.Where(change => change.Site == same[0].Site).Select(change => change.Node),
+                .. check.Tallies.Events.Where(change => change.Site == same[0].Site).Select(change => change.Node),
             ];
             var obstacle = certainty.Obstacle([.. same.Select(mismatch => mismatch.Node)], events, node =>
                 node.Doubt is not null

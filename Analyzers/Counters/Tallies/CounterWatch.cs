@@ -8,13 +8,13 @@ namespace MemTrace.Analyzers.Counters.Tallies;
 internal abstract class CounterWatch : Check
 {
     /// <summary>How many changes a tally keeps. Without a bound, the states of a loop would never repeat.</summary>
-    protected const int MaxChanges = 6;
+    public const int MaxChanges = 6;
 
     /// <summary>The collections from which some path removes elements.</summary>
     public HashSet<Field> Shrunk { get; } = [];
 
     /// <summary>Those of them that lose single elements.</summary>
-    protected HashSet<Field> Drained { get; } = [];
+    public HashSet<Field> Drained { get; } = [];
 
     public override void OnElement(PathRun path, ElementChange change)
     {
@@ -57,7 +57,7 @@ internal abstract class CounterWatch : Check
             Count(path, path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount);
     }
 
-    protected static IEnumerable<Field?> EmptyCollections(PathRun path) =>
+    public static IEnumerable<Field?> EmptyCollections(PathRun path) =>
         path
             .State.Heap.Keys.Where(list => path.Facts.Is(path.State[list][Field.Count], 0))
             .Select(list => path.Explorer.Options.Counter!.CollectionOf(path.State, list));
