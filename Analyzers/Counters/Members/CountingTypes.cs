@@ -127,7 +127,8 @@ internal static class CountingTypes
 
     /// <summary>Whether code that has a collection under this type can insert or remove elements.</summary>
     public static bool MayChangeElements(ITypeSymbol type) =>
-        IsCollection(type) || type.SelfAndBases().Any(part => part.MetadataName == "ICollection`1");
+        (IsCollection(type) && type.TypeKind != TypeKind.Interface)
+        || type.SelfAndBases().Any(part => part.MetadataName == "ICollection`1");
 
     private static bool IsViewOf(IFieldSymbol view, IFieldSymbol collection, LoweringContext context) =>
         ModelTable.Shipped.HasTag("views", view.Type.Name, "*")
