@@ -21,13 +21,7 @@ internal static class Mentions
     public static IEnumerable<SyntaxToken> TokensIn(SyntaxTree tree, string name, TextSpan part)
     {
         var tokens = TokensOf(tree, name);
-        var byStart = Comparer<SyntaxToken>.Create((token, _) => token.SpanStart < part.Start ? -1 : 1);
-        for (
-            var i = ~Array.BinarySearch(tokens, default, byStart);
-            i < tokens.Length && part.Contains(tokens[i].Span);
-            i++
-        )
-            yield return tokens[i];
+        return tokens is [] || part.Length == tree.Length ? tokens : Within(tokens, part);
     }
 
     /// <summary>The members that use a name, in a file or in a part of it. A type stands for its header.</summary>
@@ -85,6 +79,19 @@ internal static class Mentions
             word.Parent is ObjectCreationExpressionSyntax named
                 ? named.Type.DescendantTokens().Any(name => name.ValueText == type)
                 : word.Parent is ImplicitObjectCreationExpressionSyntax;
+    }
+
+    private static ArraySegment<SyntaxToken> Within(SyntaxToken[] tokens, TextSpan part)
+    {
+        var (first, end) = (FirstFrom(part.Start), FirstFrom(part.End));
+        return new(tokens, first, end - first);
+
+        int FirstFrom(int position) =>
+            ~Array.BinarySearch(
+                tokens,
+                default,
+                Comparer<SyntaxToken>.Create((token, _) => token.SpanStart < position ? -1 : 1)
+            );
     }
 
     private static bool IsUse(SyntaxToken token) =>
