@@ -106,14 +106,12 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 model.Measures,
                 model.Samples,
                 RoleOf(method, model.Users.Counter),
-                new(_runningTotals)
-            )
-            {
-                Slots = model.Users.Slots,
-                Nodes = new(replacements),
-            };
+                new(_runningTotals),
+                model.Users.Slots,
+                new(replacements)
+            );
             var exploration = Explorer.Explore(EntryBuilder.For(context, method), bounds, [check]);
-            HasMatchedRemoval |= check.SubtractsRemovals;
+            HasMatchedRemoval |= check.Tallies.SubtractsRemovals;
             needsDetail |= check.ResetsAfterRemovals || check.AssignsCounter;
             var mismatches = CounterVerdicts.Of(exploration, check, EntryBuilder.SiteOf(method));
             if (mismatches is not [] && MayLeaveUpdateToDelegate(method, model.Users, exploration.Coverage))
@@ -171,7 +169,7 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
             Counter = new(users.Counter, users.Collections)
             {
                 IsInvolved = users.IsInvolved,
-                IsPartial = isPartial,
+                IsPartial = callee => users.IsGetter(callee) || isPartial(callee),
                 IsSetting = users.IsSetting,
                 HasFreeKeys = hasFreeKeys,
                 Nestings = users.Nestings,
@@ -180,6 +178,9 @@ internal sealed class CounterExplorer(INamedTypeSymbol type, LoweringContext con
                 Slots = users.Slots,
                 Movable = Movable,
                 IsShared = collection => MayOverlapItself(method) && CountingTypes.IsShared(type, collection, context),
+                RefusalBy = collection => Refusals.Of(collection, method, context),
+                IsMutable = list =>
+                    list is SourceType { Symbol: var declared } && CountingTypes.MayChangeElements(declared),
                 Recodes = CountingTypes.Recodes,
             },
             Flows = users.Flows,

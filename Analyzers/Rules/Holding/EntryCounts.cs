@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -39,14 +40,17 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
             && entry.Part is null
                 ? type.GetMembers().OfType<IFieldSymbol>().Count()
                 : 1,
-            { Part: LimitEntries.Paths } => inTarget.Any(finding => finding.IsOutOfBudget) ? 1 : 0,
-            { Part: { } part } => behindTarget.Any()
-            || holders.Concat(borrows).Contains(new MemberPart(target.Member, part))
-                ? 1
-                : 0,
+            { Part: LimitEntries.Paths } => IsNotCheckedInFull() ? 1 : 0,
+            { Part: { } part } => HasPart(new(target.Member, part)) ? 1 : 0,
             var entry when entry.IsOf(Descriptors.MT1007BorrowKept) => borrows.Union(behindTarget).Count(),
             _ => holders.Distinct().Count(),
         };
+
+        bool IsNotCheckedInFull() =>
+            inTarget.Any(finding => finding.IsOutOfBudget)
+            || target.Declarations.Any(code => MemberSize.ExcessAround(code.GetSyntax(cancellation)) is not null);
+
+        bool HasPart(MemberPart part) => behindTarget.Any() || holders.Concat(borrows).Contains(part);
     }
 
     /// <summary>The uncounted or undecided holders that an entry accepts by the code of their stores.</summary>
