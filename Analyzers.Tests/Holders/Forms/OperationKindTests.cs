@@ -71,6 +71,7 @@ public sealed class OperationKindTests
     [InlineData("if (new Batch { cache.Get(1) } is [var first, ..]) _kept.Add(first);", "MT1010 _kept")]
     [InlineData("var pair = new Pair(); pair[0] = cache.Get(1); _kept.Add(pair[0]);", "MT1010 _kept")]
     [InlineData("_kept.AddRange(from id in new[] { 1 } let data = cache.Get(id) select data);", "MT1010 _kept")]
+    [InlineData("var (data, _) = new Box(cache.Get(1)); _kept.Add(data);", "MT1010 _kept")]
     public async Task CallThatTheCompilerWrites_IsFollowed(string statements, string expected) =>
         Assert.Equal(expected, await FormRun.Project(statements, Types).FindingsAsync());
 
@@ -83,7 +84,6 @@ public sealed class OperationKindTests
     [InlineData("var data = cache.Get(1); _ = __makeref(data);")]
     [InlineData("Batch batch = [cache.Get(1)];")]
     [InlineData("Line line = $\"{cache.Get(1)}\";")]
-    [InlineData("var (data, _) = new Box(cache.Get(1));")]
     public async Task OperationThatIsNotFollowed_IsUndecided(string statements) =>
         Assert.Single(Regex.Matches(await FormRun.Project(statements, Types).FindingsAsync(), "MT5001"));
 
