@@ -67,15 +67,25 @@ internal sealed class FieldInference(
     /// <summary>Notes what the members do with the content of each field that has got a copy.</summary>
     public void FollowContents(List<MemberCode> members, FlowTable flows)
     {
+        var usersOf = members
+            .SelectMany((member, index) => member.Fields.Concat(member.Callees).Select(used => (used, index)))
+            .ToLookup(use => use.used, use => use.index, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
         foreach (var (field, facts) in _fields.Select(entry => (entry.Key, entry.Value)).ToList())
         {
+            context.Cancellation.ThrowIfCancellationRequested();
             AddUsers(field, facts);
-            foreach (
-                var user in members.Where(user => user.Fields.Contains(field) || user.Callees.Overlaps(facts.Getters))
-            )
+            SortedSet<int> pending = [.. facts.Getters.Append(field).SelectMany(used => usersOf[used])];
+            while (pending.Count > 0)
             {
+                var index = pending.Min;
+                var user = members[index];
+                pending.Remove(index);
                 foreach (var function in user.Functions)
                     NoteUse(field, user, flows.Of(function, new FlowStart.Content(field)));
+
+                // The user may have become a getter.
+                if (facts.Getters.Contains(user.Method))
+                    pending.UnionWith(usersOf[user.Method].Where(caller => caller > index));
             }
 
             if (facts is { IsSettled: true, Fillers.Count: > 0 } && !IsOwned(field) && CanOwn(field, facts))
