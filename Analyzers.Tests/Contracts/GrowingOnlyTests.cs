@@ -1,8 +1,9 @@
+using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Contracts;
 
-/// <summary>The path engine starts no borrow at a lender with <c>GrowingOnly</c>.</summary>
+/// <summary>A single field is a holder only for a lender without <c>GrowingOnly</c>.</summary>
 public sealed class GrowingOnlyTests
 {
     [Theory]
@@ -12,16 +13,17 @@ public sealed class GrowingOnlyTests
     [InlineData("_kept = pages.Find(1).Data;")]
     [InlineData("_kept = pages.Forward(null);")]
     [InlineData("if (pages.TryGet(out var page)) _kept = page;")]
-    public void KeptBorrow_IsFoundOnlyForAnExactLender(string statement)
+    public async Task KeptBorrow_IsFoundOnlyForAnExactLender(string statement)
     {
-        Assert.Single(Engine.Analyze(Program("LendsMemory(GrowingOnly = false)", statement)));
-        Assert.Empty(Engine.Analyze(Program("LendsMemory(GrowingOnly = true)", statement)));
+        Assert.Equal("MT1010", await HolderRun.RulesInAsync(Program("LendsMemory(GrowingOnly = false)", statement)));
+        Assert.Equal("", await HolderRun.RulesInAsync(Program("LendsMemory(GrowingOnly = true)", statement)));
     }
 
     [Fact]
-    public void ExactLenderInTheSameMember_IsStillChecked() =>
-        Assert.Single(
-            Engine.Analyze(
+    public async Task ExactLenderInTheSameMember_IsStillChecked() =>
+        Assert.Equal(
+            "MT1010",
+            await HolderRun.RulesInAsync(
                 Program("LendsMemory(GrowingOnly = true)", "_ = pages.Get(1).ToArray(); _kept = pages.Exact();")
             )
         );

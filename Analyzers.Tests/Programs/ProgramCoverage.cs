@@ -32,6 +32,7 @@ internal static class ProgramCoverage
     [
         "Amounts/ElementsWithCopies/PeerIsRemovedWithItsWindow.Faulty",
         "Amounts/TracesBesideCollections/ElementIsQueuedAgainAndSubtracted.Faulty",
+        "Borrows/Wrappers/KeptFromPublicWrapper.Faulty",
         "Borrows/Wrappers/ReadFromPublicWrapper.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
         "Releasing/Proof/AWorkerEmptiesTheFieldBeforeTheDisposal",

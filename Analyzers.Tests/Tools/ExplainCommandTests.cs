@@ -61,14 +61,14 @@ public sealed class ExplainCommandTests : IDisposable
         Assert.Equal(
             """
             Answer:
-              This method has no finding of its own.
-              'Mirror._outbox' gets cached bytes through it. That store is uncounted: nothing counts them.
+              No count or release in this method has a finding.
+              'Mirror._outbox' gets cached bytes through it. That store is uncounted: nothing counts them. A build shows MT1010 in line 4.
             """,
             sections[1]
         );
         Assert.StartsWith("Holders:\n  'Mirror._outbox': uncounted\n", sections[2]);
         Assert.Equal(
-            "Answer:\n  This method has no finding of its own.",
+            "Answer:\n  No count or release in this method has a finding.",
             sections.Last(section => section.StartsWith("Answer:", StringComparison.Ordinal))
         );
     }

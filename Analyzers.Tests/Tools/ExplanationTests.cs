@@ -31,11 +31,7 @@ public sealed class ExplanationTests
     {
         var (program, probe) = (StoredProgram.Named(name), new CompilationProbe());
 
-        // A late count that names its lender is a holder, and those have their own section.
-        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(finding =>
-            SetupRules.Ids.Contains(finding.Id)
-            || (finding.Id == "MT1006" && finding.Properties.ContainsKey(FindingProperties.Lender))
-        );
+        var findings = (await program.AnalyzeAsync(probe)).RemoveAll(finding => SetupRules.Ids.Contains(finding.Id));
 
         // The clone gets an analysis of its own, so that the journal sees it.
         var project = new LoadedProject(name, program.Path, probe.Compilation.Clone(), probe.Options);
@@ -47,14 +43,17 @@ public sealed class ExplanationTests
         {
             var expected = findings
                 .Where(finding => declaration.Span.Contains(finding.Location.SourceSpan))
-                .Select(finding => $"line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}: {finding.Id}");
-            var section = Explain(project, declaration, method)
-                .Split("\n\n")
-                .SingleOrDefault(text => text.StartsWith("Findings:", StringComparison.Ordinal))
-                ?? "";
+                .Select(finding => $"line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}: {finding.Id}")
+                .ToList();
+            var text = Explain(project, declaration, method);
+            var section = text.Split("\n\n")
+                .SingleOrDefault(part => part.StartsWith("Findings:", StringComparison.Ordinal));
+            var ofHolders = Regex
+                .Matches(text, @"A build shows (MT\d+) in (line \d+)")
+                .Select(match => match.Result("$2: $1"));
             Assert.Equal(
-                expected.ToHashSet(),
-                [.. Regex.Matches(section, @"line \d+: MT\d+").Select(match => match.Value)]
+                expected.Except(ofHolders).ToHashSet(),
+                [.. Regex.Matches(section ?? "", @"line \d+: MT\d+").Select(match => match.Value).Except(ofHolders)]
             );
         }
     }
@@ -74,7 +73,7 @@ public sealed class ExplanationTests
             """
         );
 
-        Assert.Contains("This method has no finding of its own.", text, StringComparison.Ordinal);
+        Assert.Contains("No count or release in this method has a finding.", text, StringComparison.Ordinal);
         Assert.Contains("That store is cached", text, StringComparison.Ordinal);
     }
 
@@ -159,7 +158,7 @@ public sealed class ExplanationTests
     private static string Explain(LoadedProject project, SyntaxNode declaration, IMethodSymbol method)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        Explanation.Of(project, declaration, method, isBrief: true).Write(HolderSection.Of([]), output);
+        Explanation.Of(project, declaration, method, isBrief: true).Write(HolderSection.Of([project]), output);
         return output.ToString();
     }
 }

@@ -119,7 +119,7 @@ public sealed class SolutionHolderTests : IDisposable
 
         var entry = Assert.Single(BaselineFile.Read(BaselineOf("App")));
         Assert.Equal(("MT1010", "F:Reader._old"), (entry.Rule, entry.Member));
-        Assert.Contains("'_new'", Assert.Single(after.Shown(listsUndecided: true)).Message);
+        Assert.Contains("'Reader._new'", Assert.Single(after.Shown(listsUndecided: true)).Message);
     }
 
     [Fact]

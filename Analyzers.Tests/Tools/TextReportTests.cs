@@ -19,15 +19,15 @@ public sealed class TextReportTests
                 [CountsMemory]
                 private long _bytes;
 
-                public void Send(IShelf shelf) => _outbox.Enqueue(shelf.Get().ToArray());
+                public void Send(IShelf shelf) => _outbox.Enqueue(shelf.Copy());
 
                 public void Sent() => _bytes -= _outbox.Dequeue().Length;
             }
 
             public interface IShelf
             {
-                [LendsMemory]
-                byte[] Get();
+                [TracksMemory]
+                byte[] Copy();
             }
             """
         );

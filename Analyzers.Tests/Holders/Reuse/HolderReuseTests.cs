@@ -25,6 +25,7 @@ public sealed class HolderReuseTests
     [InlineData("text.Get(1);", true)]
     [InlineData("var unfinished = ", true)]
     [InlineData("cache.Get(1);", false)]
+    [InlineData("[LendsMemory] byte[] Page() => [];", false)]
     [InlineData("} void Other() {", false)]
     [InlineData("/*", false)]
     public void Edit_RunsTheAnalysisOnlyIfItMayMatter(string code, bool isReused)

@@ -297,3 +297,50 @@ namespace OnlyUsedAsDelegate.Faulty
         public void Register(List<Func<int, byte[]>> routes) => routes.Add(Open);
     }
 }
+
+namespace LocalFunctionLends.Faulty
+{
+    internal sealed class Viewer(IReadOnlyDictionary<int, byte[]> pages)
+    {
+        private readonly Queue<byte[]> _shown = new(); // MT1010
+
+        public void Show(int id)
+        {
+            _shown.Enqueue(Page());
+
+            [LendsMemory]
+            byte[] Page() => pages[id];
+        }
+
+        public int Hide() => _shown.Dequeue().Length;
+    }
+}
+
+namespace LocalFunctionLends.Correct
+{
+    internal sealed class Viewer(IReadOnlyDictionary<int, byte[]> pages)
+    {
+        private readonly Queue<int> _shown = new();
+
+        public void Show(int id)
+        {
+            _shown.Enqueue(Page().Length);
+
+            [LendsMemory]
+            byte[] Page() => pages[id];
+        }
+
+        public int Hide() => _shown.Dequeue();
+    }
+}
+
+namespace DelegateTypeLends.Faulty
+{
+    [LendsMemory] // MT3003
+    public delegate byte[] PageReader(int id);
+
+    internal sealed class Viewer(PageReader read)
+    {
+        public int SizeOf(int id) => read(id).Length;
+    }
+}

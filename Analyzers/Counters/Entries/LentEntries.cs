@@ -14,7 +14,7 @@ internal sealed class LentEntries(TypeCounters counters, LoweringContext context
     private ILookup<ISymbol?, ISymbol> Lenders =>
         field ??= (
             from lender in context.Contracts.HasReports ? context.Contracts.Members : []
-            where context.Project.HasSource(lender) && Lends(lender)
+            where lender is not ITypeSymbol && context.Project.HasSource(lender) && Lends(lender)
             from target in lender is IMethodSymbol { IsAbstract: true } method
                 ? context.Index.ImplementationsOf(method)
                 : Enumerable.Repeat(lender, 1)

@@ -16,6 +16,10 @@ internal sealed class BodyEdits
     /// <summary>The bodies whose code has changed.</summary>
     public List<(SyntaxNode Before, SyntaxNode After)> Bodies { get; } = [];
 
+    /// <summary>An attribute on a local function is a declaration, although it stands in a body.</summary>
+    private bool MayDeclareLender =>
+        Bodies.Exists(body => body.After.DescendantNodes().OfType<AttributeSyntax>().Any());
+
     /// <summary>Null if anything else has changed.</summary>
     public static BodyEdits? Of(SyntaxTree before, SyntaxTree after, CancellationToken cancellation)
     {
@@ -28,7 +32,7 @@ internal sealed class BodyEdits
             before.FilePath == after.FilePath
             && before.Options.Equals(after.Options)
             && DefinesOf(oldRoot).SequenceEqual(DefinesOf(newRoot));
-        return isCompiledAlike && edit.Compare(oldRoot, newRoot) ? edit : null;
+        return isCompiledAlike && edit.Compare(oldRoot, newRoot) && !edit.MayDeclareLender ? edit : null;
     }
 
     /// <summary>The same node or token after the edit. Null inside a changed body.</summary>

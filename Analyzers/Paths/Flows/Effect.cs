@@ -16,7 +16,7 @@ internal enum Effect
     /// <summary>Reads its size.</summary>
     Measures = 8,
 
-    /// <summary>Copies its payload, or gives that to a task or a library that may keep it.</summary>
+    /// <summary>Copies its payload, or gives that to a library that may keep it.</summary>
     TakesBytes = 16,
 
     /// <summary>Stores it in a field, or in an object that the caller has.</summary>

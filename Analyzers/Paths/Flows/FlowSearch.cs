@@ -250,7 +250,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             { Op: OpCode.Transfer, Data: Accounting { Portion: not Portion.None } } => Effect.Reports | Effect.Releases,
             { Op: OpCode.Release or OpCode.Transfer } => Effect.Releases,
             { Op: OpCode.Dispose } => Effect.Disposes,
-            { Op: OpCode.CopyPayload or OpCode.WritePayload } or { Data: Boundary.Started } => Effect.TakesBytes,
+            { Op: OpCode.CopyPayload or OpCode.WritePayload } => Effect.TakesBytes,
             { Op: OpCode.Return or OpCode.Yield } => Effect.Returns,
             { Op: OpCode.Abandon or OpCode.Throw } => Effect.Escapes,
             _ => Effect.None,

@@ -118,9 +118,6 @@ internal enum Boundary
     /// <summary>Follows <see cref="Lent"/> if the member has no attribute, and may also have callers that are not checked.</summary>
     LentOutOfSight,
 
-    /// <summary>Passed to a call whose task is not awaited at once.</summary>
-    Started,
-
     /// <summary>Reachable by callers that are all in sight.</summary>
     Visible,
 

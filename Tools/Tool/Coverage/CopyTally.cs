@@ -24,6 +24,9 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
     /// <summary>Why such a place is not clean, if no member shows a finding for it.</summary>
     private readonly Dictionary<Site, string> _unshown = [];
 
+    /// <summary>The copies of payload that stay in a holder. That holder is their place.</summary>
+    private readonly HashSet<Site> _leftToHolders = [];
+
     /// <summary>The findings about each place and each owned field.</summary>
     private readonly List<(Site Subject, Diagnostic Finding)> _findings = [];
 
@@ -47,6 +50,8 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
                 _findings.AddRange(
                     subjects.Of(verdict).Select(subject => (subject, AnalyzerRules.DiagnosticOf(finding)))
                 );
+            else if (finding.Kind == FindingKind.PayloadCopied)
+                _leftToHolders.UnionWith(subjects.Of(verdict));
         }
     }
 
@@ -55,7 +60,7 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
         var findings = _findings.ToLookup(pair => pair.Subject, pair => pair.Finding);
         var fields = _stores.ToLookup(store => store.From, store => store.Field);
         var all = new Dictionary<SourceSite, (string Subject, string? Gap)>(_places);
-        foreach (var (site, subject) in _revealed)
+        foreach (var (site, subject) in _revealed.Where(place => !_leftToHolders.Contains(place.Key)))
             all.TryAdd(site, (subject, _unshown.GetValueOrDefault(site)));
         return [.. all.Select(place => Join(place.Key, place.Value.Subject, place.Value.Gap))];
 

@@ -50,7 +50,7 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
         );
         var own = isHere[true].Any()
             ? $"This method has {Listed([.. isHere[true]])}."
-            : "This method has no finding of its own.";
+            : "No count or release in this method has a finding.";
         return related is [] ? own : $"{own} It is involved in {Listed(related)}.";
 
         // Several callers may lead to one fault. The message is that of the first one.

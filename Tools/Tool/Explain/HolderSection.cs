@@ -44,7 +44,12 @@ internal sealed class HolderSection(HolderFindings found, IReadOnlyList<Holder> 
     public IEnumerable<string> SummaryFor(SyntaxNode method) =>
         from stores in StoresThrough(method)
         let worst = stores.MaxBy(store => store.Verdict.State)!.Verdict
-        select $"{HolderDiagnostic.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.";
+        select $"{HolderDiagnostic.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.{RuleAt(stores.Key)}";
+
+    private string RuleAt(Holder holder) =>
+        found.For([holder], default).FirstOrDefault() is { } finding
+            ? $" A build shows {finding.Id} in line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}."
+            : "";
 
     /// <summary>The worst holders come first.</summary>
     private IEnumerable<IGrouping<Holder, HolderStore>> StoresThrough(SyntaxNode method) =>

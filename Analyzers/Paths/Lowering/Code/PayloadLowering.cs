@@ -65,20 +65,8 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         && (HasRow("writes") || HasRow("resizes"))
         && ByteHolders.IsOne((call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type);
 
-    /// <summary>Lowers what comes before the call: a task holds the values that it gets.</summary>
-    public void LowerStart(bool isAwaited)
-    {
-        // The members of a task only combine tasks and results, unless they get work to do.
-        var isCombinator =
-            _method.ContainingType.IsTask()
-            && !_method.Parameters.Any(parameter => parameter.Type.TypeKind == TypeKind.Delegate);
-        var startsTask = _method.ReturnType.IsTask() && !isCombinator;
-        if (code.Context.Contracts.HasLenders && startsTask && !isAwaited)
-            code.Do(OpCode.Check, [.. HeldOperands()], Boundary.Started);
-    }
-
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
-    public int LowerEnd(int result)
+    public int LowerAfterCall(int result)
     {
         if (ReservationOf(result) is { } reservation)
             code.Do(OpCode.Reserve, [call.OperandFor(_method.Parameters[0]), reservation]);
@@ -130,17 +118,6 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         && call.ArgumentFor(parameter)?.Value.WithoutConversions().Type is { } array
             ? array
             : parameter.Type;
-
-    /// <summary>A task cannot hold a span, and the result of another task does not exist yet. A string may be decoded payload.</summary>
-    private static bool CanBeHeld(ITypeSymbol type) =>
-        !type.IsRefLikeType
-        && !type.IsTask()
-        && (type.SpecialType == SpecialType.System_String || !PlainTypes.IsPlain(type));
-
-    private IEnumerable<int> HeldOperands() =>
-        call
-            .Operands.Take(call.Instance is null || call.Instance.Type.IsTask() ? 0 : 1)
-            .Concat(_method.Parameters.Where(parameter => CanBeHeld(parameter.Type)).Select(call.OperandFor));
 
     /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>
     private int? ReservationOf(int result)
