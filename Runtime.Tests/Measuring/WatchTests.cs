@@ -67,7 +67,7 @@ public sealed class WatchTests : MeasuringTest
         [
             Root,
             Thread.CurrentThread,
-            Task.FromResult(Block()),
+            new TaskCompletionSource(state: Block()).Task,
             new Func<object>(Block().Clone),
             new ServiceContainer(),
         ];
@@ -77,10 +77,28 @@ public sealed class WatchTests : MeasuringTest
     }
 
     [Fact]
+    public async Task Walk_HasTheResultsOfFinishedTasks()
+    {
+        var source = new TaskCompletionSource<byte[]>();
+        Task<byte[]> loaded = LoadAsync(source.Task);
+        Watch("tasks", new[] { loaded, Task.FromResult(Block()) });
+        Watch("task", Task.FromResult(Block()));
+        Assert.Equal([1, 1], Measure("tasks", "task").Select(bytes => bytes / BlockBytes));
+
+        source.SetResult(Block());
+        await loaded;
+
+        Assert.Equal([2, 1], Measure("tasks", "task").Select(bytes => bytes / BlockBytes));
+        Assert.False(Root.Snapshot().IsIncomplete);
+
+        static async Task<byte[]> LoadAsync(Task<byte[]> source) => [.. await source];
+    }
+
+    [Fact]
     public void FieldThatCannotBeRead_IsIncomplete_AndOthersAreNot()
     {
         Root.Child("a").Watch(this, _ => throw new InvalidOperationException());
-        Watch("b", Task.FromResult(Block()));
+        Watch("b", new TaskCompletionSource<byte[]>().Task);
         Watch("c", Block());
 
         Root.Measure();

@@ -35,6 +35,29 @@ public sealed class NeighborTests : MeasuringTest
     }
 
     [Fact]
+    public void RegisteredWait_LeadsToItsOwnState_AndToNoOtherWait()
+    {
+        using var never = new ManualResetEvent(false);
+        RegisteredWaitHandle[] waits = [Register(), Register(), Register()];
+
+        AssertHoldsOneBuffer(waits[1]);
+        Array.ForEach(waits, wait => wait.Unregister(null));
+
+        RegisteredWaitHandle Register() =>
+            ThreadPool.UnsafeRegisterWaitForSingleObject(never, (_, _) => { }, new byte[Size], -1, true);
+    }
+
+    [Fact]
+    public void EventListener_LeadsToNoOther()
+    {
+        using var before = new LoadedEventListener();
+        using var listener = new LoadedEventListener();
+        using var after = new LoadedEventListener();
+
+        AssertHoldsOneBuffer(listener);
+    }
+
+    [Fact]
     public void DiagnosticListener_LeadsToNoOther()
     {
         using var before = new LoadedListener();
@@ -103,6 +126,11 @@ public sealed class NeighborTests : MeasuringTest
         Assert.InRange(Root.Recount(roots).HeldBytes, Size, Size + Slack);
 
     private sealed class LoadedListener() : DiagnosticListener(nameof(NeighborTests))
+    {
+        public byte[] Bytes { get; } = new byte[Size];
+    }
+
+    private sealed class LoadedEventListener : EventListener
     {
         public byte[] Bytes { get; } = new byte[Size];
     }

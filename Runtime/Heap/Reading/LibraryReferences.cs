@@ -8,6 +8,9 @@ namespace MemTrace;
 /// <remarks>Some names here are internal to .NET. A test for each fails if it changes.</remarks>
 internal static class LibraryReferences
 {
+    /// <summary>The queue of an unbounded channel with one reader.</summary>
+    public const string SingleReaderQueue = "System.Collections.Concurrent.SingleProducerSingleConsumerQueue`1";
+
     private const string KestrelConnection =
         "Microsoft.AspNetCore.Server.Kestrel.Core.Internal.Infrastructure.KestrelConnection";
     private const string CallbackNode = "System.Threading.CancellationTokenSource+CallbackNode";
@@ -19,6 +22,11 @@ internal static class LibraryReferences
         ("System.Threading.TimerQueueTimer", "_associatedTimerQueue"),
         ("System.Threading.TimerQueueTimer", "_next"),
         ("System.Threading.TimerQueueTimer", "_prev"),
+        // To the other registered waits of the same thread.
+        ("System.Threading.RegisteredWaitHandle", "<WaitThread>k__BackingField"),
+        // To the last segment of a queue. The first leads there too, and past the others in their order.
+        ("System.Collections.Concurrent.ConcurrentQueue`1", "_tail"),
+        (SingleReaderQueue, "_tail"),
         // To the thread's values of all other ThreadLocals of the same type.
         ("System.Threading.ThreadLocal`1+LinkedSlot", "_slotArray"),
         // To the other callbacks of a cancellation token. Only its source leads to them all.
@@ -29,6 +37,7 @@ internal static class LibraryReferences
         ("System.Net.Sockets.SocketAsyncContext", "_asyncEngine"),
         // Telemetry joins each source in the process with each listener, and so each host with the others.
         ("System.Diagnostics.DiagnosticListener", "_next"),
+        ("System.Diagnostics.Tracing.EventListener", "m_Next"),
         ("System.Diagnostics.ActivitySource", "_listeners"),
         ("System.Diagnostics.Metrics.Instrument", "_subscriptions"),
         ("System.Diagnostics.Metrics.MeterListener", "_enabledMeasurementInstruments"),

@@ -1,8 +1,5 @@
 using System.Buffers;
 using System.Collections;
-using System.Diagnostics.CodeAnalysis;
-using System.Reflection;
-using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using System.Text;
 
@@ -41,12 +38,11 @@ internal sealed class SpareCapacity
     private readonly Func<object, int>? _readRemoved;
     private readonly int _elementBytes;
 
-    private SpareCapacity(FieldInfo[] array, FieldInfo[] added, FieldInfo[]? removed)
+    private SpareCapacity(FieldPath array, Func<object, int> readAdded, Func<object, int>? readRemoved)
     {
-        ArrayType = array[^1].FieldType;
+        ArrayType = array.Type;
         _elementBytes = HeapLayout.OfField(ArrayType.GetElementType()!);
-        (_readArray, _readAdded) = (Compile<Array?>(array), Compile<int>(added));
-        _readRemoved = removed is null ? null : Compile<int>(removed);
+        (_readArray, _readAdded, _readRemoved) = (array.Compile<Array?>()!, readAdded, readRemoved);
     }
 
     public Type ArrayType { get; }
@@ -68,42 +64,10 @@ internal sealed class SpareCapacity
         string? name = HeapLayout.DefinitionOf(type).FullName;
         return
             Array.Find(s_rows, one => one.Class == name) is { } row
-            && FindPath(type, row.Array) is [.., { FieldType.IsArray: true }] array
-            && FindNumber(type, row.Added) is { } added
-            ? new(array, added, row.Removed is null ? null : FindNumber(type, row.Removed))
+            && FieldPath.Find(type, row.Array) is { Type.IsArray: true } array
+            && FieldPath.ReaderOf<int>(type, row.Added) is { } readAdded
+            ? new(array, readAdded, FieldPath.ReaderOf<int>(type, row.Removed))
             : null;
-    }
-
-    private static FieldInfo[]? FindNumber(Type type, string names) =>
-        FindPath(type, names) is [.., var last] path && last.FieldType == typeof(int) ? path : null;
-
-    // A field, or a field of a struct in a field. Empty if there is none.
-    private static FieldInfo[] FindPath(Type type, string names)
-    {
-        List<FieldInfo> path = [];
-        foreach (string name in names.Split('.'))
-        {
-            if (HeapLayout.FieldsOf(type).FirstOrDefault(one => one.Name == name) is not { } field)
-                return [];
-
-            path.Add(field);
-            type = field.FieldType;
-        }
-
-        return [.. path];
-    }
-
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "No root is walked without dynamic code.")]
-    private static Func<object, T> Compile<T>(FieldInfo[] path)
-    {
-        var method = new DynamicMethod(path[^1].Name, typeof(T), [typeof(object)], restrictedSkipVisibility: true);
-        ILGenerator code = method.GetILGenerator();
-        code.Emit(OpCodes.Ldarg_0);
-        code.Emit(OpCodes.Castclass, path[0].DeclaringType!);
-        foreach (FieldInfo field in path)
-            code.Emit(OpCodes.Ldfld, field);
-        code.Emit(OpCodes.Ret);
-        return method.CreateDelegate<Func<object, T>>();
     }
 
     /// <summary>The collection uses as many elements of its array as it has added and not removed.</summary>

@@ -18,18 +18,20 @@ internal sealed class TypeFacts : TypeLayout
 
     // Zero unless the type is a string or an array of numbers.
     private readonly int _numberBytes;
+    private readonly bool _endsWatch;
 
     private TypeFacts(Type type, ObjectRole role)
         : base(type, mayCompile: role != ObjectRole.Stop)
     {
         (Type, Role) = (type, role);
-        EndsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
+        _endsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
         if (role == ObjectRole.Stop)
             return;
 
         Type? element = type == typeof(string) ? typeof(char) : type.GetElementType();
         _numberBytes = element is not null && IsNumber(element) ? HeapLayout.OfField(element) : 0;
         IndexArray = Array.Exists(ReferenceFields, IsBuckets) ? typeof(int[]) : KeyArrayOf(ReferenceFields);
+        Ring = RingLayout.Of(type);
 
         // The task of a suspended method stands for that method.
         Type written = ObjectRoles.StateMachineOf(type) ?? type;
@@ -46,9 +48,6 @@ internal sealed class TypeFacts : TypeLayout
 
     public ObjectRole Role { get; }
 
-    /// <inheritdoc cref="ObjectRoles.EndsWatch"/>
-    public bool EndsWatch { get; }
-
     public Origin Origin { get; }
 
     /// <inheritdoc cref="TestDoubles.IsOfProgram"/>
@@ -56,6 +55,9 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <summary>The type of those of its arrays that are no buffers: the buckets of a hash table, or a queue of keys.</summary>
     public Type? IndexArray { get; }
+
+    /// <inheritdoc cref="RingLayout.Of"/>
+    public RingLayout? Ring { get; }
 
     /// <summary>Whether it is the <c>MemoryCache</c> of the .NET libraries itself, which does not count its entries.</summary>
     public bool IsPlainMemoryCache { get; }
@@ -90,6 +92,9 @@ internal sealed class TypeFacts : TypeLayout
         TypeReferences.ForgetAll();
         s_all.Clear();
     }
+
+    /// <summary>Whether the walk of a watched field stops at this object. A finished task leads only to its outcome.</summary>
+    public bool EndsWatch(object value) => _endsWatch && value is not Task { IsCompleted: true };
 
     /// <summary>The bytes of its content if the object is a buffer, and otherwise zero.</summary>
     /// <param name="value">An object of this type.</param>

@@ -14,6 +14,12 @@ internal sealed class WalkStack
     // Those of the pending arrays that are read in part, in the same order.
     private readonly ChunkedList<(object Array, long NextIndex)> _begun = [];
 
+    // The same for the queues whose items are pending.
+    private readonly ChunkedList<RingCursor> _cursors = [];
+
+    // The array of the queue that is being read. It is charged like any other, but a cursor reads its items.
+    private Array? _ringArray;
+
     // The type of the object that is being read, and the position of its last reference to the same type.
     private TypeLayout? _parent;
     private int _nextNodeAt;
@@ -23,7 +29,7 @@ internal sealed class WalkStack
     /// <summary>Adds an object, unless it has no references. No object may be on the stack twice.</summary>
     public void Push(object value, TypeLayout layout)
     {
-        if (layout.Reader is null)
+        if (layout.Reader is null || value == _ringArray)
             return;
 
         if (layout == _parent)
@@ -34,19 +40,55 @@ internal sealed class WalkStack
     public object Pop() => _pending.RemoveLast();
 
     /// <summary>Passes the references of a popped object to a visitor, which may push.</summary>
-    public void Read(object popped, TypeLayout layout, IReferenceVisitor visitor)
+    public void Read(object popped, TypeFacts layout, IReferenceVisitor visitor)
     {
         if (layout.IsArray)
             ReadElements((Array)popped, layout.Reader!, visitor);
-        else
+        else if (layout.Ring is not { } ring)
             ReadFields(popped, layout, visitor);
+        else if (_cursors.Count > 0 && _cursors[_cursors.Count - 1].Start == popped)
+            ReadItems(_cursors.RemoveLast(), ring, visitor);
+        else
+            BeginRing(popped, layout, ring, visitor);
     }
 
     public void Clear()
     {
         _pending.Clear();
         _begun.Clear();
-        _parent = null;
+        _cursors.Clear();
+        (_parent, _ringArray) = (null, null);
+    }
+
+    // The cursor goes below the next segment, so that all segments are counted at one moment.
+    private void BeginRing(object popped, TypeLayout layout, RingLayout ring, IReferenceVisitor visitor)
+    {
+        if (!ring.KeepsRemoved(popped))
+        {
+            RingWindow window = ring.WindowOf(popped);
+            _ringArray = window.Array;
+            PushCursor(new RingCursor(popped, window.Count));
+        }
+
+        ReadFields(popped, layout, visitor);
+        _ringArray = null;
+    }
+
+    private void ReadItems(RingCursor cursor, RingLayout ring, IReferenceVisitor visitor)
+    {
+        RingWindow items = cursor.Advance(ring, ElementsAtOnce);
+        PushCursor(cursor);
+        for (int offset = 0; offset < items.Count; offset++)
+            ring.ItemReader(items.Array, items.IndexAt(offset), visitor);
+    }
+
+    private void PushCursor(RingCursor cursor)
+    {
+        if (cursor.IsDone)
+            return;
+
+        _pending.Add(cursor.Start);
+        _cursors.Add(cursor);
     }
 
     private void ReadElements(Array array, ReferenceReader reader, IReferenceVisitor visitor)

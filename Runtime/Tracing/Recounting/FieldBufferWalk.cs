@@ -34,7 +34,7 @@ internal sealed class FieldBufferWalk(HeapWalker walk, HashSet<object> owners) :
 
     public void Visit(object? value, int field)
     {
-        if (value is null || _types.Of(value) is not { EndsWatch: false } type)
+        if (value is null || _types.Of(value) is not { } type || type.EndsWatch(value))
             return;
         if ((type.Holder is not null && owners.Contains(value)) || !walk.Mark(value))
             return;
