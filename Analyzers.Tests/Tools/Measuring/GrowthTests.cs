@@ -88,6 +88,14 @@ public sealed class GrowthTests : IDisposable
         );
     }
 
+    [Fact]
+    public void FileAboveTheLimit_IsRefused()
+    {
+        var json = JsonHeapReport.Render(Fields(("Log", 1))).PadRight(64_000_001);
+
+        Assert.Contains("has more than 64 MB", Assert.Throws<BadInputException>(() => Read(json)).Message);
+    }
+
     private static HeapReport Fields(params (string Type, long Megabytes)[] holders)
     {
         var heap = new TestHeap();

@@ -29,6 +29,16 @@ public sealed class HeapClaimsTests
     }
 
     [Fact]
+    public void RunningMethodOfALibrary_TakesNothingFromAField()
+    {
+        var array = _heap.Library("System", _heap.Buffer(100));
+        _heap.Service("Catalog", ("_items", _heap.List(array)));
+        _heap.Root(array, Place.OtherStacks);
+
+        AssertClaims("Catalog._items: 100");
+    }
+
+    [Fact]
     public void WhatOneTurnShares_IsAJointClaim()
     {
         var (ofAll, ofTwo) = (_heap.Buffer(100), _heap.Buffer(10));

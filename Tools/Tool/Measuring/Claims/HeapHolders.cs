@@ -98,13 +98,19 @@ internal sealed class HeapHolders
     private void StopAtLibraryObjects(HashSet<int> collections)
     {
         var kept = _graph.Reach(reference =>
-            IsOfLibrary(reference) && !_graph.TypeOf(reference.Target).IsOwn && !collections.Contains(reference.Target)
+            IsKeptByLibrary(reference) && !collections.Contains(reference.Target)
         );
 
         // A buffer leads nowhere, so a holder can have it although a pool or a stream refers to it.
         foreach (var node in kept)
             _isStop[node] |= _graph.TypeOf(node).HasReferences;
     }
+
+    // A running method only uses an object, which may well be a part of a field's collection.
+    private bool IsKeptByLibrary(Reference reference) =>
+        IsOfLibrary(reference)
+        && _graph.Places[reference.Place].RootKind != RootKind.Stack
+        && !_graph.TypeOf(reference.Target).IsOwn;
 
     private bool IsOfLibrary(Reference reference) => _graph.Places[reference.Place].IsOfLibrary;
 }

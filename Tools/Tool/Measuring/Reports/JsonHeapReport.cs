@@ -14,6 +14,9 @@ internal static class JsonHeapReport
 {
     private const int Version = 1;
 
+    // A report with thousands of rows has a few megabytes.
+    private const int MaxMegabytes = 64;
+
     private static readonly JsonSerializerOptions s_options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
@@ -84,7 +87,7 @@ internal static class JsonHeapReport
     /// <exception cref="BadInputException">The file is no such report.</exception>
     public static StoredReport Read(string path)
     {
-        var text = InputFile.Read(path);
+        var text = InputFile.Read(path, ReadUpToLimit);
         try
         {
             using var json = JsonDocument.Parse(text);
@@ -108,6 +111,22 @@ internal static class JsonHeapReport
                 Words.Printable($"'{path}' is no report of 'memtrace measure --format json'. {failure.Message}")
             );
         }
+    }
+
+    /// <summary>A pipe or a device has no length, so this counts what it reads.</summary>
+    private static string ReadUpToLimit(string path)
+    {
+        using var reader = new StreamReader(path);
+        var (text, part) = (new StringBuilder(), new char[1 << 16]);
+        while (reader.Read(part) is > 0 and var length)
+        {
+            if (text.Append(part, 0, length).Length > MaxMegabytes * 1_000_000)
+                throw new BadInputException(
+                    Words.Printable($"'{path}' has more than {MaxMegabytes} MB, so it is no report of 'memtrace measure --format json'.")
+                );
+        }
+
+        return text.ToString();
     }
 
     /// <summary>It is the start of a JSON object, without its end.</summary>
