@@ -46,7 +46,7 @@ public sealed class SamplerTests : MeasuringTest
         GC.KeepAlive(sampler);
     }
 
-    private sealed class FailingSampler(ReadingClock clock, int length) : Sampler<long>(clock)
+    private sealed class FailingSampler(ReadingClock clock, int length) : Sampler<long>(new MemoryTrace("root"), clock)
     {
         protected override Sample[] TakeSamples(Reading<long> reading) => new Sample[length];
     }

@@ -38,7 +38,7 @@ public sealed class WatchAllTests : MeasuringTest
         (long gauged, long added) = (0, 0);
         using IDisposable all = Root.WatchAll(_engine);
         using IDisposable field = Root.Child("field").Watch(_engine.Store, static self => self.Index);
-        using IDisposable gauge = Root.Child("gauge").Gauge(this, _ => gauged);
+        using IDisposable gauge = Root.Child("gauge").Gauge(_engine, _ => gauged);
         for (int step = 0; step < 200; step++)
         {
             _engine.Store.Index.Capacity = 2 * random.Next(1, Size / 8);

@@ -15,6 +15,10 @@ public interface IEvictable
     /// <summary>How many bytes <see cref="Evict"/> could free now. Every request that lacks room reads it, so keep it cheap.</summary>
     long EvictableBytes { get; }
 
+    /// <summary>The values that the cache has added to <see cref="Trace"/>. While it is registered, no watch of that tree is charged for them.</summary>
+    /// <remarks>It is empty by default. A reading of watched fields enumerates it, and is incomplete if that throws.</remarks>
+    IEnumerable<object> CountedValues => [];
+
     /// <summary>Drops entries, and releases their bytes from <see cref="Trace"/> before it returns.</summary>
     /// <param name="bytes">How many bytes are needed. It is positive. The cache may free more.</param>
     /// <returns>How many bytes it freed.</returns>

@@ -25,7 +25,10 @@ public sealed partial class MemoryTrace
     }
 
     /// <summary>Walks the roots at each reading, and raises the total to what they hold. Several calls share one walk.</summary>
-    /// <remarks>The difference is charged here as watched bytes, so <see cref="LimitsWatchedBytes"/> applies to it.</remarks>
+    /// <remarks>
+    /// The owners of the tree's gauges and watches are roots too, and so are the program's static fields if a root is a service provider.
+    /// The difference is charged here as watched bytes, so <see cref="LimitsWatchedBytes"/> applies to it.
+    /// </remarks>
     /// <param name="roots">As for <see cref="Recount"/>. They are held weakly, so the caller must keep them alive.</param>
     /// <returns>The registration. Dispose it to stop watching these roots.</returns>
     /// <exception cref="ArgumentNullException">The array or a root is null.</exception>

@@ -28,16 +28,22 @@ public sealed partial class MemoryTrace
         _gate.Exit();
         if (child is null)
             return false;
+        if (TryRemove(child))
+            return true;
+        return child._isRemoved ? false : throw child.InUse();
+    }
+
+    /// <returns>False if the child is in use, or was removed before.</returns>
+    internal bool TryRemove(MemoryTrace child)
+    {
         if (child.TotalBytes != 0)
-            throw child.InUse();
+            return false;
 
         child.DetachEmptyCharges();
         lock (EnsureTree().Removal)
         {
-            if (child._isRemoved)
+            if (child._isRemoved || !TryUnlink(child))
                 return false;
-            if (!TryUnlink(child))
-                throw child.InUse();
         }
 
         EnsureTree().CollectedBuffers.Move(child, this);

@@ -122,6 +122,9 @@ public sealed class MemoryTraceMetrics : IDisposable
         }
     }
 
+    /// <summary>Whether the default trace has made these for itself. They leave its bytes to the trees that include it.</summary>
+    internal bool IsOfDefault { get; init; }
+
     /// <summary>Stops publishing.</summary>
     public void Dispose()
     {
@@ -140,6 +143,7 @@ public sealed class MemoryTraceMetrics : IDisposable
     private List<Measurement<long>> Usage()
     {
         var measurements = new List<Measurement<long>>();
+        if (IsOfDefault && DefaultMirror.IsInUse) return measurements;
         foreach (var (path, reading, _, hasReserved, hasRented, hasMeasured) in Read(UsageName))
         {
             for (var part = 0; part < MemoryParts.Count; part++)

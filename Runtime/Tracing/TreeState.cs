@@ -10,6 +10,7 @@ internal sealed class TreeState
     private readonly Lock _lock = new();
 
     private volatile TreeSamplers? _samplers;
+    private volatile DefaultMirror? _mirror;
 
     private WeakReference<ReservationRoom>? _reservationRoom;
 
@@ -30,6 +31,9 @@ internal sealed class TreeState
 
     /// <summary>Null until the first gauge or watched field.</summary>
     public TreeSamplers? Samplers => _samplers;
+
+    /// <summary>Null unless the tree includes <see cref="MemoryTrace.Default"/>.</summary>
+    public DefaultMirror? Mirror => _mirror;
 
     /// <summary>The clock of the samplers, or null for the system's.</summary>
     public ReadingClock? ReadingClock { get; set; }
@@ -67,6 +71,9 @@ internal sealed class TreeState
             );
         return _samplers;
     }
+
+    public bool TryReplaceMirror(DefaultMirror? expected, DefaultMirror? mirror) =>
+        Interlocked.CompareExchange(ref _mirror, mirror, expected) == expected;
 
     /// <summary>Keeps these metrics until the root gets others. Together they would publish each byte twice.</summary>
     public void OfferMetrics(MemoryTraceMetrics metrics)

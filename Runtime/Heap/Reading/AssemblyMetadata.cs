@@ -13,13 +13,37 @@ internal static class AssemblyMetadata
     /// <param name="assembly">The assembly.</param>
     /// <param name="read">It must not keep the reader.</param>
     /// <returns>Null for a dynamic assembly.</returns>
-    public static unsafe T? Read<T>(Assembly assembly, Func<MetadataReader, T> read)
+    public static T? Read<T>(Assembly assembly, Func<MetadataReader, T> read)
         where T : class
     {
-        T? result = assembly.TryGetRawMetadata(out byte* start, out int length)
-            ? read(new MetadataReader(start, length))
-            : null;
+        T? result = Open(assembly) is { } metadata ? read(metadata) : null;
         GC.KeepAlive(assembly);
         return result;
+    }
+
+    /// <summary>The caller must keep the assembly alive while it uses the result. Null for a dynamic assembly.</summary>
+    public static unsafe MetadataReader? Open(Assembly assembly) =>
+        assembly.TryGetRawMetadata(out byte* start, out int length) ? new MetadataReader(start, length) : null;
+
+    /// <summary>The name of an attribute's class. It is empty if that is generic.</summary>
+    public static (StringHandle Namespace, StringHandle Name) TypeOf(MetadataReader metadata, CustomAttribute attribute)
+    {
+        EntityHandle constructor = attribute.Constructor;
+        EntityHandle type =
+            constructor.Kind == HandleKind.MemberReference
+                ? metadata.GetMemberReference((MemberReferenceHandle)constructor).Parent
+                : metadata.GetMethodDefinition((MethodDefinitionHandle)constructor).GetDeclaringType();
+        return type.Kind switch
+        {
+            HandleKind.TypeReference when metadata.GetTypeReference((TypeReferenceHandle)type) is var imported => (
+                imported.Namespace,
+                imported.Name
+            ),
+            HandleKind.TypeDefinition when metadata.GetTypeDefinition((TypeDefinitionHandle)type) is var own => (
+                own.Namespace,
+                own.Name
+            ),
+            _ => default,
+        };
     }
 }

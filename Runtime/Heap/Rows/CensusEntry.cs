@@ -5,7 +5,7 @@ namespace MemTrace;
 /// <param name="Type">Their type.</param>
 /// <param name="Count">How many they are.</param>
 /// <param name="Bytes">Their own heap bytes.</param>
-/// <param name="WatchedBytes">The part of those that is the content of buffers which a watch reads.</param>
+/// <param name="WatchedBytes">The part of those that is the content of buffers which only a watch counts.</param>
 /// <param name="SpareBytes">The unused capacity that the row's collections have in arrays of this type.</param>
 internal readonly record struct CensusEntry(
     string Row,
@@ -14,4 +14,8 @@ internal readonly record struct CensusEntry(
     long Bytes = 0,
     long WatchedBytes = 0,
     long SpareBytes = 0
-);
+)
+{
+    /// <summary>If the row is a container's service, the field through which the walk has reached it.</summary>
+    public string? Field { get; init; }
+}

@@ -9,12 +9,12 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
     /// <summary>The copies that the entry caches of this pass have, and that are not reported.</summary>
     public long UnreportedCopies { get; private set; }
 
-    public MemoryCacheSites MemoryCaches { get; } = new();
+    public ContainerServices Services { get; } = new();
 
     /// <summary>Whether the object stays unmarked, because this reference is not the best one to it. It may then wait for a late turn.</summary>
     public bool TryDecline(object value, TypeFacts type, Site site)
     {
-        MemoryCaches.NoteReference(value, type, site);
+        Services.NoteReference(value, type, site);
         if (Postpone(type, site) is { } later)
         {
             turns.Add(value, later, isMarked: false);
@@ -28,7 +28,6 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
     /// <summary>Whether an object that has just been marked has left the region, to wait for its own turn.</summary>
     public bool TryMove(object value, RowType type, Site site)
     {
-        MemoryCaches.NoteClaim(value, type.Facts, site.Region);
         bool isEntryCachePart = type.Facts.Role is ObjectRole.EntryCache or ObjectRole.PayloadTable or ObjectRole.Copy;
         if (isEntryCachePart && !survey.EntersEntryCaches)
         {
@@ -39,7 +38,9 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
             return true;
         }
 
-        if (Place(value, type, site) is not { } place)
+        Placement? later = Place(value, type, site);
+        Services.NoteClaim(value, type.Facts, later?.Region ?? site.Region);
+        if (later is not { } place)
             return false;
 
         if (turns.HasBegun)
@@ -119,7 +120,11 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
             case ObjectRole.Container
                 when region.Kind is not (RegionKind.Container or RegionKind.EntryCache or RegionKind.Pool):
                 return new(Turn.Containers, _regions.PartOf(region, RegionKind.Container));
-            case ObjectRole.Service when region.Kind is RegionKind.Program or RegionKind.Container or RegionKind.Double:
+            case ObjectRole.Storage when type.IsService && region is { Kind: RegionKind.Program, IsBehindField: false }:
+                return new(region.Turn, _regions.BehindField(region, type));
+            case ObjectRole.Service when region.Kind is RegionKind.Program:
+                return new(Turn.Services, _regions.BehindField(region, type));
+            case ObjectRole.Service when region.Kind is RegionKind.Container or RegionKind.Double:
                 return new(Turn.Services, RegionOfService(type, region));
             case ObjectRole.EntryCache:
                 UnreportedCopies += ((CopyLedger)value).UnreportedCopies;

@@ -19,6 +19,9 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
 
     public bool IsCollection { get; init; }
 
+    /// <summary>Whether it is a service that the program refers to. Its name then holds only if a container has that service too.</summary>
+    public bool IsBehindField { get; init; }
+
     /// <summary>The turn of a field.</summary>
     public Turn Turn { get; init; } = Turn.Fields;
 
@@ -63,7 +66,7 @@ internal sealed class TypeTally(Region region, TypeFacts type)
 
     public long Bytes { get; set; }
 
-    /// <inheritdoc cref="BufferSums.Watched"/>
+    /// <summary>The content of the buffers that only a watch counts.</summary>
     public long WatchedBytes { get; set; }
 
     /// <summary>The <see cref="SpareCapacity"/> of these objects. Only a census reads it.</summary>

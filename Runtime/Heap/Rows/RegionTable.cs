@@ -50,12 +50,24 @@ internal sealed class RegionTable
     public Region PartOf(Region region, RegionKind kind, string? name = null) =>
         region.Kind == kind ? region : Share(name, region, kind);
 
+    /// <summary>The region of a service that the program refers to. A memory cache has the program's data, so it keeps the kind and the turn.</summary>
+    public Region BehindField(Region field, TypeFacts service)
+    {
+        RegionKind kind = service.Role == ObjectRole.Service ? RegionKind.Services : field.Kind;
+        return Share(service.ServiceName, field, kind, isBehindField: true);
+    }
+
     public void Clear() => _all.ForEach(static region => region.Clear());
 
-    private Region Share(string? name, Region? parent, RegionKind kind)
+    private Region Share(string? name, Region? parent, RegionKind kind, bool isBehindField = false)
     {
         if (!_shared.TryGetValue((name, parent, kind), out Region? region))
-            _shared.Add((name, parent, kind), region = Add(new Region(name, parent, kind)));
+        {
+            Turn turn = isBehindField && kind == RegionKind.Program ? parent!.Turn : Turn.Fields;
+            region = Add(new Region(name, parent, kind) { IsBehindField = isBehindField, Turn = turn });
+            _shared.Add((name, parent, kind), region);
+        }
+
         return region;
     }
 }

@@ -18,17 +18,18 @@ internal static class RowBuilder
     }
 
     /// <param name="regions">Each comes after its parent.</param>
-    /// <param name="withContainerCache">The result of <see cref="MemoryCacheSites"/>.</param>
+    /// <param name="services">Tells which have a container's services.</param>
     /// <returns>The rows, largest first.</returns>
-    public static RecountedHolder[] Build(IReadOnlyList<Region> regions, HashSet<Region> withContainerCache)
+    public static RecountedHolder[] Build(IReadOnlyList<Region> regions, ContainerServices services)
     {
-        Part[] parts = NameParts(regions);
+        Part[] parts = NameParts(regions, services);
+        HashSet<Region> withContainerCache = services.RegionsWithPlainCache;
         HashSet<string> smallServices =
         [
             .. parts
                 .Where(part => part.Label.NamedBy == NamedBy.Service)
                 .GroupBy(part => part.Label.Name)
-                .Where(row => row.Sum(part => part.Bytes) < SmallestServiceRow)
+                .Where(row => row.Sum(part => part.Bytes) < SmallestServiceRow && !row.Any(NeedsACount))
                 .Select(row => row.Key),
         ];
         return
@@ -43,15 +44,15 @@ internal static class RowBuilder
     }
 
     /// <summary>All objects by row and type, apart from those that only test doubles keep.</summary>
-    public static List<CensusEntry> TakeCensus(IReadOnlyList<Region> regions)
+    public static List<CensusEntry> TakeCensus(IReadOnlyList<Region> regions, ContainerServices services)
     {
         List<CensusEntry> census = [];
-        foreach ((Region region, Label label, _) in NameParts(regions).Where(part => !part.Label.IsOfDouble))
+        foreach ((Region region, Label label, _) in NameParts(regions, services).Where(part => !part.Label.IsOfDouble))
         {
             foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
             {
                 Type type = tally.Type.Type;
-                census.Add(new(label.Name, type, tally.Count, tally.Bytes, tally.WatchedBytes));
+                census.Add(new(label.Name, type, tally.Count, tally.Bytes, tally.WatchedBytes) { Field = label.Field });
                 if (tally.SpareBytes > 0)
                     census.Add(new(label.Name, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes));
             }
@@ -60,13 +61,30 @@ internal static class RowBuilder
         return census;
     }
 
-    private static Part[] NameParts(IReadOnlyList<Region> regions)
+    private static Part[] NameParts(IReadOnlyList<Region> regions, ContainerServices services)
     {
+        HashSet<Region> ofContainers = services.Regions;
         Dictionary<Region, Label> labels = [];
         foreach (Region region in regions)
-            labels.Add(region, LabelOf(region, region.Parent is null ? s_unnamed : labels[region.Parent]));
+        {
+            Label above = region.Parent is null ? s_unnamed : labels[region.Parent];
+            labels.Add(
+                region,
+                region.IsBehindField ? LabelOfService(region, above, ofContainers.Contains(region)) : LabelOf(region, above)
+            );
+        }
+
         return [.. regions.Select(region => new Part(region, labels[region], region.Tallies.Sum(one => one.Bytes)))];
     }
+
+    private static Label LabelOfService(Region region, Label above, bool isOfContainer)
+    {
+        Label label = above with { HasBuffers = above.HasBuffers && region.Kind == RegionKind.Program };
+        string? field = above.NamedBy == NamedBy.Program ? above.Name : above.Field;
+        return isOfContainer ? label with { Name = region.Name!, NamedBy = NamedBy.Service, Field = field } : label;
+    }
+
+    private static bool NeedsACount(Part part) => part is { Label.HasBuffers: true, Region.Buffers.All: > 0 };
 
     private static Label LabelOf(Region region, Label above)
     {
@@ -109,6 +127,7 @@ internal static class RowBuilder
             .Aggregate(default(BufferSums), (sum, part) => sum + part.Region.Buffers);
         return new RecountedHolder(name, parts.Sum(part => part.Bytes), buffers, types)
         {
+            Fields = [.. parts.Select(part => part.Label.Field).OfType<string>().Distinct()],
             IsLeftOutDouble = Array.Exists(parts, IsLeftOutDouble),
             HasContainerCache = Array.Exists(parts, part => withContainerCache.Contains(part.Region)),
         };
@@ -122,7 +141,11 @@ internal static class RowBuilder
             };
 
     // A service behind a double has its own name, and is the double's all the same.
-    private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers, bool IsOfDouble = false);
+    private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers, bool IsOfDouble = false)
+    {
+        /// <inheritdoc cref="CensusEntry.Field"/>
+        public string? Field { get; init; }
+    }
 
     private readonly record struct Part(Region Region, Label Label, long Bytes);
 }

@@ -41,11 +41,12 @@ internal sealed class RowPass : IReferenceVisitor
     /// <inheritdoc cref="ClaimRules.UnreportedCopies"/>
     public long UnreportedCopies => _rules.UnreportedCopies;
 
-    /// <inheritdoc cref="MemoryCacheSites"/>
-    public MemoryCacheSites MemoryCaches => _rules.MemoryCaches;
+    /// <inheritdoc cref="ContainerServices"/>
+    public ContainerServices Services => _rules.Services;
 
     /// <param name="roots">The results of <see cref="StaticRoot.Resolve"/>.</param>
-    public void Run(IReadOnlyList<object> roots)
+    /// <param name="implied">Null for a recount in a test.</param>
+    public void Run(IReadOnlyList<object> roots, ImpliedRoots? implied)
     {
         _survey.BeginPass();
         AddFirstHolders();
@@ -58,6 +59,20 @@ internal sealed class RowPass : IReferenceVisitor
                 AddField(root, _survey.Regions.Libraries);
         }
 
+        if (implied is null)
+            RunTurns();
+        else
+            RunTurnsWith(implied);
+    }
+
+    void IReferenceVisitor.Visit(object? value, int field)
+    {
+        if (value is not null && Claim(value) is { } type)
+            Enter(value, type);
+    }
+
+    private void RunTurns()
+    {
         while (_walk.MayGoOn && !HasEndedEarly && _turns.Take() is { } starts)
         {
             if (_turns.Current == Turn.Holders)
@@ -67,10 +82,22 @@ internal sealed class RowPass : IReferenceVisitor
         }
     }
 
-    void IReferenceVisitor.Visit(object? value, int field)
+    // The objects that it meets can lead to the static fields of further classes.
+    private void RunTurnsWith(ImpliedRoots implied)
     {
-        if (value is not null && Claim(value) is { } type)
-            Enter(value, type);
+        foreach (object owner in implied.Owners)
+            _turns.Add(owner, new(Turn.Owners, _survey.Regions.Libraries), isMarked: false);
+        foreach (object value in implied.WatchedValues)
+            _turns.Add(value, new(Turn.WatchedValues, _survey.Regions.Libraries), isMarked: false);
+
+        int added = 0;
+        do
+        {
+            for (; added < implied.Statics.Count; added++)
+                AddStatics(implied.Statics[added]);
+            RunTurns();
+            implied.AddGenericClasses(_types.All.Select(type => type.Facts));
+        } while (added < implied.Statics.Count);
     }
 
     private void AddFirstHolders()
@@ -96,14 +123,16 @@ internal sealed class RowPass : IReferenceVisitor
     {
         if (statics.IsOfProgram)
             _survey.NoteProgram();
-        Turn turn = statics.IsCache ? Turn.Caches : Turn.Fields;
         foreach ((string name, object? value) in statics.Fields)
         {
-            if (value is not null)
-                AddField(
-                    value,
-                    _survey.Regions.Add(new Region(name, parent: null, RegionKind.Program) { Turn = turn })
-                );
+            if (value is null)
+                continue;
+
+            Region region = _survey.Regions.Add(new(name, parent: null, RegionKind.Program) { Turn = statics.Turn });
+            if (statics.Turn == Turn.Statics)
+                _turns.Add(value, new(Turn.Statics, region), isMarked: false);
+            else
+                AddField(value, region);
         }
     }
 
@@ -112,8 +141,7 @@ internal sealed class RowPass : IReferenceVisitor
         foreach (object holder in holders.Objects.OfType<object>())
         {
             RowType type = _types.Of(holder)!;
-            _fieldValues.Clear();
-            type.Facts.Reader?.Invoke(holder, 0, _fieldValues);
+            _fieldValues.Read(holder, type.Facts);
             if (_rules.IsDouble(type.Facts))
                 AddFieldsOfDouble(holder, type, holders.Region);
             else
@@ -216,9 +244,9 @@ internal sealed class RowPass : IReferenceVisitor
             tally.SpareBytes += spare.BytesOf(value);
         if (facts.BufferBytesOf(value, _parent) is > 0 and long bytes)
         {
-            BufferSums sums = _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
-            _region.Buffers += sums;
-            tally.WatchedBytes += sums.Watched;
+            _region.Buffers += _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
+            if (_covered?.IsOnlyWatched(value) == true)
+                tally.WatchedBytes += bytes;
         }
     }
 
@@ -235,14 +263,5 @@ internal sealed class RowPass : IReferenceVisitor
 
         type.IsInCache |= _turns.Current == Turn.Caches || _region.Turn == Turn.Caches;
         return _walk.Mark(value) && !_rules.TryMove(value, type, site) ? type : null;
-    }
-
-    private sealed class FieldValues : List<(object Value, int Field)>, IReferenceVisitor
-    {
-        public void Visit(object? value, int field)
-        {
-            if (value is not null)
-                Add((value, field));
-        }
     }
 }

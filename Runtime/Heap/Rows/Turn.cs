@@ -19,10 +19,20 @@ internal enum Turn
     Containers,
 
     Services,
+
+    /// <summary>The static fields that no root names. Many only refer to what a service has.</summary>
+    Statics,
+
     Awaits,
 
     /// <summary>Pools, waiters, and the collections that only the framework's services keep.</summary>
     Rest,
+
+    /// <summary>The owners of gauges and watches that nothing else has reached.</summary>
+    Owners,
+
+    /// <summary>The values of watches that their owners do not have.</summary>
+    WatchedValues,
 
     Doubles,
 }

@@ -63,8 +63,10 @@ internal static class Assemblies
     /// <summary>Whether the class is the user's, so that its fields and methods may name a row.</summary>
     public static bool IsOwn(Type type) => OriginOf(type) is Origin.Program or Origin.Tests or Origin.Proxies;
 
-    public static Origin OriginOf(Type type) =>
-        s_origins.GetValue(type.Assembly, static assembly => new(Classify(assembly))).Value;
+    public static Origin OriginOf(Type type) => OriginOf(type.Assembly);
+
+    public static Origin OriginOf(Assembly assembly) =>
+        s_origins.GetValue(assembly, static one => new(Classify(one))).Value;
 
     public static bool IsMemTrace(Assembly assembly) => assembly.GetName().Name is "MemTrace" or "MemTrace.Hosting";
 

@@ -22,7 +22,7 @@ internal sealed class CacheClasses
         [
             .. metadata
                 .CustomAttributes.Select(metadata.GetCustomAttribute)
-                .Where(attribute => IsAnnotation(metadata, attribute.Constructor))
+                .Where(attribute => IsAnnotation(metadata, attribute))
                 .Select(attribute => attribute.Parent),
         ];
         foreach (TypeDefinitionHandle handle in metadata.TypeDefinitions)
@@ -48,28 +48,10 @@ internal sealed class CacheClasses
             || classes._namesWithLines.Contains(HeapLayout.DefinitionOf(type).FullName!.Replace('+', '.'))
         );
 
-    private static bool IsAnnotation(MetadataReader metadata, EntityHandle constructor)
-    {
-        EntityHandle type =
-            constructor.Kind == HandleKind.MemberReference
-                ? metadata.GetMemberReference((MemberReferenceHandle)constructor).Parent
-                : metadata.GetMethodDefinition((MethodDefinitionHandle)constructor).GetDeclaringType();
-        return type.Kind switch
-        {
-            HandleKind.TypeReference when metadata.GetTypeReference((TypeReferenceHandle)type) is var imported => Fits(
-                imported.Namespace,
-                imported.Name
-            ),
-            HandleKind.TypeDefinition when metadata.GetTypeDefinition((TypeDefinitionHandle)type) is var own => Fits(
-                own.Namespace,
-                own.Name
-            ),
-            _ => false,
-        };
-
-        bool Fits(StringHandle @namespace, StringHandle name) =>
-            metadata.StringComparer.Equals(@namespace, nameof(MemTrace)) && HasName(metadata.GetString(name));
-    }
+    private static bool IsAnnotation(MetadataReader metadata, CustomAttribute attribute) =>
+        AssemblyMetadata.TypeOf(metadata, attribute) is var (@namespace, name)
+        && metadata.StringComparer.Equals(@namespace, nameof(MemTrace))
+        && HasName(metadata.GetString(name));
 
     // The parameters of a method include its return value.
     private static IEnumerable<EntityHandle> MembersOf(MetadataReader metadata, TypeDefinition type) =>

@@ -72,6 +72,10 @@ internal static class ObjectRoles
     public static Type? StateMachineOf(Type type) =>
         type.GenericTypeArguments.Prepend(type).FirstOrDefault(typeof(IAsyncStateMachine).IsAssignableFrom);
 
+    /// <summary>Whether it is a cache of the framework, or a part of one.</summary>
+    public static bool IsMemoryCache(Type type) =>
+        Lineage(type).Any(one => Assemblies.OriginOf(one) == Origin.MemoryCache);
+
     /// <summary>The type and its base classes.</summary>
     public static IEnumerable<Type> Lineage(Type type)
     {
@@ -86,9 +90,8 @@ internal static class ObjectRoles
         if (Assemblies.OriginOf(type) == Origin.Services)
             return ObjectRole.Service;
 
-        bool isMemoryCache = Lineage(type).Any(one => Assemblies.OriginOf(one) == Origin.MemoryCache);
         bool hasDataOnly = type.IsGenericType && !type.GenericTypeArguments.Any(MayBeService);
-        return isMemoryCache || hasDataOnly ? ObjectRole.Storage : ObjectRole.Plain;
+        return IsMemoryCache(type) || hasDataOnly ? ObjectRole.Storage : ObjectRole.Plain;
     }
 
     // The container's own tables have such elements.

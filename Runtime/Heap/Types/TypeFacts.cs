@@ -37,6 +37,7 @@ internal sealed class TypeFacts : TypeLayout
         Type written = ObjectRoles.StateMachineOf(type) ?? type;
         Origin = Assemblies.OriginOf(written);
         IsOfProgram = TestDoubles.IsOfProgram(written);
+        IsService = role == ObjectRole.Service || (role == ObjectRole.Storage && ObjectRoles.IsMemoryCache(type));
         IsPlainMemoryCache = Origin == Origin.MemoryCache && type.Name == "MemoryCache";
         AwaitName = role == ObjectRole.Await ? HolderNames.OfAwait(written) : null;
         ServiceName = role is ObjectRole.Service or ObjectRole.Storage ? HolderNames.OfService(type) : null;
@@ -58,6 +59,9 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <inheritdoc cref="RingLayout.Of"/>
     public RingLayout? Ring { get; }
+
+    /// <summary>Whether it is a service of the framework. Its memory caches are, and its collections are not.</summary>
+    public bool IsService { get; }
 
     /// <summary>Whether it is the <c>MemoryCache</c> of the .NET libraries itself, which does not count its entries.</summary>
     public bool IsPlainMemoryCache { get; }

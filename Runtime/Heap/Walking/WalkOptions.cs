@@ -11,6 +11,9 @@ internal sealed record WalkOptions
     /// <summary>Ends the walk of a list that grows faster than it is read.</summary>
     public int MaxObjects { get; init; } = 1 << 27;
 
+    /// <summary>Tests replace it to stand for a runtime that cannot be asked.</summary>
+    public Func<InitializedClasses?> FindInitializedClasses { get; init; } = static () => InitializedClasses.OfRuntime;
+
     /// <summary>Replaces <see cref="object.GetType"/> in tests. On .NET 11, that can throw.</summary>
     public Func<object, Type>? ReadType { get; init; }
 }

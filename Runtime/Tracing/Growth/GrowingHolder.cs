@@ -22,6 +22,9 @@ public sealed class GrowingHolder
     /// <summary>The types that grow, fastest first. Their bytes add up to <see cref="BytesPerRun"/>.</summary>
     public IReadOnlyList<GrowingType> Types { get; }
 
+    /// <inheritdoc cref="RecountedHolder.Fields"/>
+    internal string[] Fields { get; init; } = [];
+
     /// <summary>A sentence with the name, the bytes and the types.</summary>
     public override string ToString() => GrowthMessage.Describe(this);
 }

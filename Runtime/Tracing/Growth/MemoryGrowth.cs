@@ -30,7 +30,7 @@ public sealed class MemoryGrowth
     /// <remarks>It is positive if a release is lost, negative if one is repeated, and otherwise zero.</remarks>
     public double DriftBytesPerRun => _drift.BytesPerRun;
 
-    private GrowingHolder[] Unaccepted => [.. Holders.Where(row => !_accepted.Includes(row.Name))];
+    private GrowingHolder[] Unaccepted => [.. Holders.Where(row => !_accepted.Includes(row.Name, row.Fields))];
 
     /// <summary>Accepts holders that are still filling up: <see cref="ThrowIfGrowing"/> of the result leaves them out.</summary>
     /// <remarks>A name may match nothing.</remarks>

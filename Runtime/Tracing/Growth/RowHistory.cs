@@ -25,7 +25,7 @@ internal sealed class RowHistory(int[] runs)
             let type = history.FindGrowth()
             where type is not null
             group type by history.Row into row
-            let holder = new GrowingHolder(row.Key, row)
+            let holder = new GrowingHolder(row.Key, row) { Fields = FieldsOf(row.Key) }
             orderby holder.BytesPerRun descending
             select holder,
         ];
@@ -43,6 +43,9 @@ internal sealed class RowHistory(int[] runs)
     /// <summary>The largest <see cref="TypeHistory.LastPaceIn"/> of any objects, steady or not.</summary>
     public double FindFastest(int direction) =>
         CollectCountable(entry => entry).Select(type => type.LastPaceIn(direction)).DefaultIfEmpty().Max();
+
+    private string[] FieldsOf(string row) =>
+        [.. Last.Census.Where(entry => entry.Row == row).Select(entry => entry.Field).OfType<string>().Distinct()];
 
     // The counts leave out watches and entry caches, so their bytes explain nothing.
     private IReadOnlyCollection<TypeHistory> CollectCountable(Func<CensusEntry, CensusEntry> place) =>

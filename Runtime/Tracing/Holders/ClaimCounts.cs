@@ -3,6 +3,9 @@ namespace MemTrace;
 /// <summary>A reading of the <see cref="NodeClaims"/> of one node or several.</summary>
 internal readonly record struct ClaimCounts(long Reserved, long Rented, long Waiting, long LongestWaitMilliseconds)
 {
+    /// <summary>The rented bytes that count toward no limit.</summary>
+    public long ExemptRented { get; init; }
+
     public long Refused { get; init; }
 
     public long InvalidReturns { get; init; }
@@ -26,6 +29,7 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
             Math.Max(left.LongestWaitMilliseconds, right.LongestWaitMilliseconds)
         )
         {
+            ExemptRented = Saturating.Add(left.ExemptRented, right.ExemptRented),
             Refused = left.Refused + right.Refused,
             InvalidReturns = left.InvalidReturns + right.InvalidReturns,
             Canceled = left.Canceled + right.Canceled,

@@ -211,6 +211,7 @@ internal sealed class NodeClaims(MemoryTrace node)
         long waited = oldest is null ? 0 : Environment.TickCount64 - oldest.TakenAt;
         var counts = new ClaimCounts(_reservedBytes, _rentedBytes, WaitingRequests, waited)
         {
+            ExemptRented = ExemptBytes,
             Refused = Volatile.Read(ref _refusedRequests),
             InvalidReturns = Volatile.Read(ref _invalidReturns),
             Canceled = Volatile.Read(ref _canceledRequests),

@@ -19,11 +19,11 @@ internal sealed class OwnerTable
 
     public void AddRange(WatchedField[] fields)
     {
-        bool hasCountedCache = Array.Exists(fields, static field => field.Kind == WatchKind.CountedCache);
+        bool hasCountedCache = Array.Exists(fields, static one => one is { Kind: WatchKind.CountedCache, IsOfGauge: false });
         bool hasCache = Array.Exists(fields, static field => field.Kind == WatchKind.Cache);
         foreach (WatchedField field in fields)
         {
-            if (field.Owner is not { } owner)
+            if (field is not { Owner: { } owner, IsOfGauge: false })
                 continue;
 
             bool followsAnotherKind = field.Kind switch

@@ -14,6 +14,7 @@ internal sealed class RegistrationList<TValue>
     private MemoryTrace[]? _copyOfNodes;
     private int _countToSweep = MinCountToSweep;
     private long _readings;
+    private long _added;
 
     // Frees the handles of a tree that was dropped.
     ~RegistrationList()
@@ -60,6 +61,13 @@ internal sealed class RegistrationList<TValue>
     {
         lock (_lock)
             return [.. _all];
+    }
+
+    /// <summary>Those whose number is higher than this one, oldest first.</summary>
+    public List<Registration<TValue>> NewerThan(long number)
+    {
+        lock (_lock)
+            return _all[(_all.FindLastIndex(one => one.Number <= number) + 1)..];
     }
 
     public void Add(Registration<TValue> registration)
@@ -113,6 +121,7 @@ internal sealed class RegistrationList<TValue>
             SweepLocked();
         if (_nodes.Add(registration.Node))
             _copyOfNodes = null;
+        registration.Number = ++_added;
         _all.Add(registration);
     }
 

@@ -13,6 +13,9 @@ internal sealed class AcceptedHolders(string[] names)
         return new([.. names, .. holders]);
     }
 
-    /// <summary>Whether one of them names this row, or its class.</summary>
-    public bool Includes(string row) => Array.Exists(names, name => row == name || HolderNames.IsOfClass(row, name));
+    /// <summary>Whether one of them names this row, or a field that refers to its service.</summary>
+    public bool Includes(string row, string[] fields) => Names(row) || Array.Exists(fields, Names);
+
+    // A class stands for all its rows.
+    private bool Names(string row) => Array.Exists(names, name => row == name || HolderNames.IsOfClass(row, name));
 }

@@ -19,11 +19,13 @@ internal sealed record ExactRecount(
         TreeSamplers? samplers = node.EnsureTree().Samplers;
         samplers?.Measure(isExact: true);
         var walker = new HeapWalker(node.EnsureTree().WalkOptions);
-        var gauges = new RecountedGauges(node, walker);
+        object[] resolved = Array.ConvertAll(roots, StaticRoot.Resolve);
+        HashSet<IRegistration> ofDefault = FindReachedOfDefault(samplers, walker, roots, resolved);
+        var gauges = new RecountedGauges(samplers?.Gauges.Below(node).Where(Counts) ?? [], walker);
         HashSet<object> gauged = gauges.CollectFieldBuffers();
-        var walk = new RootWalk(walker, Array.ConvertAll(roots, StaticRoot.Resolve))
+        var walk = new RootWalk(walker, resolved)
         {
-            Covered = new(FindWatchedBuffers(node), FindBuffersOfDefault(node), gauged),
+            Covered = new(samplers?.Watches.FindBuffers(Counts) ?? [], FindBuffersOfDefault(node), gauged),
             Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
             TakesCensus = takesCensus,
         };
@@ -31,15 +33,44 @@ internal sealed record ExactRecount(
         HashSet<object> reached = new(walk.Reached.Concat(roots), ReferenceEqualityComparer.Instance);
 
         // The watches have left the other side of the comparison with their buffers.
-        var counted = TraceCount.Read(node, samplers?.Watches.SumBytes(node) ?? 0, gauges.Bytes);
+        var counted = TraceCount.Read(node, samplers?.Watches.Below(node).Where(Counts).SumBytes() ?? 0, gauges.Bytes);
         counted = counted with { CoveringBytes = counted.UnmeasuredBytes };
         return new(held, counted, gauges.Judge(reached), gauges.FindOwn(reached), walk.Census);
+
+        bool Counts(IRegistration one) => node.Contains(one.Node) && (!one.IsMirrored || ofDefault.Contains(one));
     }
 
-    private static HashSet<object> FindWatchedBuffers(MemoryTrace node) =>
-        node.EnsureTree().Samplers?.Watches.FindBuffers(node) ?? [];
+    // Each host includes the default trace, and so the counts of all other tests. Only a walk of its own tells them apart.
+    private static HashSet<IRegistration> FindReachedOfDefault(
+        TreeSamplers? samplers,
+        HeapWalker walker,
+        object[] roots,
+        object[] resolved
+    )
+    {
+        (IRegistration Registration, object Owner)[] mirrored =
+        [
+            .. from one in samplers?.Registrations ?? []
+            where one.IsMirrored
+            let owner = one.ReadOwner()
+            where owner is not (null or MemoryTrace)
+            select (one, owner),
+        ];
+        if (mirrored is [])
+            return [];
+
+        var walk = new RootWalk(walker, resolved)
+        {
+            Sought = mirrored.Select(one => one.Owner).Distinct(ReferenceEqualityComparer.Instance),
+        };
+        walk.Run();
+        walk.Reached.UnionWith(roots);
+        return [.. mirrored.Where(one => walk.Reached.Contains(one.Owner)).Select(one => one.Registration)];
+    }
 
     // A fix watches a field there if it sees no trace.
     private static HashSet<object> FindBuffersOfDefault(MemoryTrace node) =>
-        MemoryTrace.IsDefaultCreated && MemoryTrace.Default != node.Root ? FindWatchedBuffers(MemoryTrace.Default) : [];
+        MemoryTrace.IsDefaultCreated && MemoryTrace.Default != node.Root
+            ? MemoryTrace.Default.EnsureTree().Samplers?.Watches.FindBuffers(static _ => true) ?? []
+            : [];
 }

@@ -16,6 +16,9 @@ internal sealed record HeldMemory(int Roots, RecountedHolder[] Holders)
 
     public int SkippedObjects { get; init; }
 
+    /// <inheritdoc cref="MemoryRecount.LacksStaticFields"/>
+    public bool LacksStaticFields { get; init; }
+
     /// <summary>Only a reading has it.</summary>
     public LiveHeap? LiveHeap { get; init; }
 

@@ -38,6 +38,9 @@ public sealed class MemoryRecount
     /// <summary>How many objects were left out because the runtime cannot tell their type. They make no result incomplete.</summary>
     public int SkippedObjects => _held.SkippedObjects;
 
+    /// <summary>Whether this reading of a service provider has no static fields, because the runtime does not tell which classes are initialized.</summary>
+    public bool LacksStaticFields => _held.LacksStaticFields;
+
     /// <summary>When the walk began.</summary>
     public DateTimeOffset ReadAt => _held.ReadAt;
 
@@ -70,7 +73,7 @@ public sealed class MemoryRecount
     public void ThrowIfUncounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !_accepted.Includes(row.Name));
+        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !_accepted.Includes(row.Name, row.Fields));
         long covering = Saturating.Add(_counted.CoveringBytes, _gauges.Cover(rows));
         bool isUncounted = rows.Sum(row => row.Buffers.Unwatched) - covering > toleranceBytes;
         ThrowIf(isUncounted || _held.UnreportedCopies > 0, () => ForUncounted(_held, rows, covering, isUncounted));

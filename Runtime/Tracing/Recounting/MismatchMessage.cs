@@ -75,6 +75,8 @@ internal static class MismatchMessage
     {
         if (held.SkippedObjects > 0)
             yield return $"Objects that were skipped, because their type cannot be read: {Format(held.SkippedObjects)}.";
+        if (held.LacksStaticFields)
+            yield return "Static fields are not read, because this runtime does not tell which classes are initialized.";
         if (held.Failure is not null)
             yield return $"The walk is incomplete. {held.Failure}";
     }

@@ -2,14 +2,15 @@ using System.Runtime.CompilerServices;
 
 namespace MemTrace;
 
-/// <summary>The gauges at a node and below, with their owners, fields and last figures. It keeps those owners alive. Immutable.</summary>
+/// <summary>The gauges of a recount, with their owners, fields and last figures. It keeps those owners alive. Immutable.</summary>
 internal sealed class RecountedGauges
 {
     private readonly Gauge[] _all;
 
-    public RecountedGauges(MemoryTrace node, HeapWalker walker)
+    public RecountedGauges(IEnumerable<Registration<long>> registrations, HeapWalker walker)
     {
-        _all = [.. node.EnsureTree().Samplers?.Gauges.Below(node).Select(one => new Gauge(one)) ?? []];
+        var fields = new GaugedFields(StaticRoot.Read);
+        _all = [.. registrations.Select(one => new Gauge(one, fields))];
         Owners = new(OfObjects.Select(gauge => gauge.Owner!), ReferenceEqualityComparer.Instance);
         var walk = new FieldBufferWalk(walker, Owners);
         foreach (Gauge gauge in _all)
@@ -89,12 +90,12 @@ internal sealed class RecountedGauges
 
     private sealed class Gauge
     {
-        public Gauge(Registration<long> registration)
+        public Gauge(Registration<long> registration, GaugedFields fields)
         {
             Registration = registration;
             (Owner, Bytes, Failure) = (registration.ReadOwner(), registration.Bytes, registration.Failure);
             if (Owner is not null && RuntimeFeature.IsDynamicCodeSupported)
-                Field = GaugedField.Find(Owner, Node.Name);
+                Field = fields.Find(Owner, Node.Name);
         }
 
         public Registration<long> Registration { get; }

@@ -7,8 +7,8 @@ public sealed class RecountedHolder
         (Name, Bytes, Buffers, Types) = (name, bytes, buffers, Array.AsReadOnly(types));
 
     /// <summary>
-    /// A field, as in <c>Lobby._sessions</c>, or a suspended method, as in <c>await in Mailer.Send</c>. Without either, it
-    /// is a large service of the framework, as in <c>MemoryCache</c>, or a test double. The other names are <c>EntryCache</c>,
+    /// A field, as in <c>Lobby._sessions</c>, or a suspended method, as in <c>await in Mailer.Send</c>. Or it
+    /// is a service of the framework that the container has, as in <c>MemoryCache</c>, or a test double. The other names are <c>EntryCache</c>,
     /// <c>CachedEntries</c> and <c>libraries</c>.
     /// </summary>
     public string Name { get; }
@@ -24,6 +24,9 @@ public sealed class RecountedHolder
     public IReadOnlyList<RecountedType> Types { get; }
 
     internal BufferSums Buffers { get; }
+
+    /// <summary>If it is a container's service, the fields through which the walk has reached it.</summary>
+    internal string[] Fields { get; init; } = [];
 
     /// <inheritdoc cref="HolderNames.IsExact"/>
     internal bool IsExact => HolderNames.IsExact(Name);

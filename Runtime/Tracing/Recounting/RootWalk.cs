@@ -10,13 +10,16 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
     // One finds that there are doubles, and one the holders behind them.
     private const int MaxRepeatedPasses = 2;
 
+    /// <summary>Null for a recount in a test, because parallel tests share them.</summary>
+    public ImpliedRoots? Implied { get; init; }
+
     /// <summary>The buffers that belong to a certain count.</summary>
     public CoveredBuffers? Covered { get; init; }
 
     /// <summary>Distinct objects, of which <see cref="Reached"/> tells whether the roots hold them.</summary>
     public IEnumerable<object> Sought { get; init; } = [];
 
-    public HashSet<object> Reached { get; private set; } = [];
+    public HashSet<object> Reached { get; private set; } = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Whether to fill <see cref="Census"/>, in place of the rows of the result.</summary>
     public bool TakesCensus { get; init; }
@@ -52,21 +55,22 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
         HeldMemory held = start with
         {
-            Holders = TakesCensus ? [] : RowBuilder.Build(survey.Regions.All, pass.MemoryCaches.Regions),
+            Holders = TakesCensus ? [] : RowBuilder.Build(survey.Regions.All, pass.Services),
             BytesBesideEntryCaches = besideEntryCaches,
             UnreportedCopies = pass.UnreportedCopies,
             SkippedObjects = walk.SkippedObjects,
+            LacksStaticFields = Implied?.LacksStatics == true,
             Failure = FindFailure(survey),
         };
         Reached = new(Sought.Where(value => !walk.Mark(value)), ReferenceEqualityComparer.Instance);
-        Census = TakesCensus ? RowBuilder.TakeCensus(survey.Regions.All) : [];
+        Census = TakesCensus ? RowBuilder.TakeCensus(survey.Regions.All, pass.Services) : [];
         return held;
     }
 
     private RowPass RunPass(Survey survey, bool mayEndEarly)
     {
         var pass = new RowPass(walk, survey, Covered, mayEndEarly);
-        pass.Run(roots);
+        pass.Run(roots, Implied);
         return pass;
     }
 
@@ -75,6 +79,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
             ? FormattableString.Invariant($"The roots have more than {walk.Options.MaxObjects:N0} objects.")
             : roots
                 .OfType<StaticRoot>()
+                .Concat(Implied?.Statics ?? [])
                 .Select(root => root.Failure)
                 .Concat(survey.Types.All.Select(type => type.Facts.Failure))
                 .FirstOrDefault(failure => failure is not null);

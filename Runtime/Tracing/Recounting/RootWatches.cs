@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace MemTrace;
 
 /// <summary>Reads the roots of one tree's <see cref="MemoryTrace.WatchAll"/> calls. Thread-safe.</summary>
@@ -6,7 +8,8 @@ namespace MemTrace;
 /// whose bytes the oldest living root charges.
 /// </remarks>
 /// <param name="node">The root of the tree.</param>
-internal sealed class RootWatches(MemoryTrace node)
+/// <param name="gauges">Its gauges.</param>
+internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
 {
     private readonly Lock _lock = new();
 
@@ -55,8 +58,10 @@ internal sealed class RootWatches(MemoryTrace node)
         GCMemoryInfo collection = FullCollections.Last;
         (Registration<object?>[] living, List<object> roots) = Resolve(reading, watches);
         NoteFirstReading(living, before);
-        HeldMemory? held = new RootWalk(walk, roots).Run();
+        ImpliedRoots? implied = FindImplied(reading, walk, roots);
+        HeldMemory? held = new RootWalk(walk, roots) { Implied = implied }.Run();
         roots.Clear();
+        implied?.Clear();
         if (held is null)
             return 0;
 
@@ -105,6 +110,27 @@ internal sealed class RootWatches(MemoryTrace node)
         }
 
         return ([.. living], roots);
+    }
+
+    // The total is the larger of what is held and what is counted. So the walk must have all that is counted, or that hides as much.
+    private ImpliedRoots? FindImplied(Reading<object?> reading, HeapWalker walk, List<object> roots)
+    {
+        if (roots.Count == 0 || !RuntimeFeature.IsDynamicCodeSupported)
+            return null;
+
+        var implied = new ImpliedRoots(new ProgramStatics(walk), roots.Exists(static root => root is IServiceProvider));
+        implied.AddProgramClasses();
+        foreach (Registration<long> gauge in gauges.Registrations.ToArray())
+            implied.AddOwner(gauge.ReadOwner());
+        foreach (Registration<object?> watch in reading.Registrations.Where(static watch => !watch.IsRoot))
+        {
+            reading.Call(watch, out object? owner, out object? value);
+            implied.AddOwner(owner);
+            if (value is not null)
+                implied.WatchedValues.Add(value);
+        }
+
+        return implied;
     }
 
     // If the first walk fails, this result without rows carries the reason.

@@ -8,7 +8,7 @@ namespace MemTrace;
 internal readonly record struct TraceCount(long AddedBytes, long UnmeasuredBytes, long CoveringBytes, long TotalBytes)
 {
     public static TraceCount Read(MemoryTrace node, long watchedFieldBytes) =>
-        Read(node, watchedFieldBytes, node.EnsureTree().Samplers?.Gauges.SumBytes(node) ?? 0);
+        Read(node, watchedFieldBytes, node.EnsureTree().Samplers?.Gauges.Below(node).SumBytes() ?? 0);
 
     /// <remarks>It adds the parts up. To subtract from the node's total would race with a reading that is being published.</remarks>
     public static TraceCount Read(MemoryTrace node, long watchedFieldBytes, long gaugeBytes)

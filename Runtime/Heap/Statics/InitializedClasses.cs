@@ -1,0 +1,81 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+
+namespace MemTrace;
+
+/// <summary>Asks the runtime whether the static constructor of a class has finished. Immutable.</summary>
+/// <remarks>
+/// No public API tells that. This calls the managed code with which the runtime itself decides it, so it knows no offset and no
+/// flag. The names are internal to .NET, and .NET 8 lacks them. A test fails if they change.
+/// </remarks>
+internal sealed class InitializedClasses
+{
+    private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    private readonly Func<nint, bool> _isInitialized;
+
+    private InitializedClasses(Func<nint, bool> isInitialized) => _isInitialized = isInitialized;
+
+    /// <summary>Null if this runtime cannot be asked.</summary>
+    public static InitializedClasses? OfRuntime { get; } = TryCreate(CompileQuestion());
+
+    /// <summary>Null unless the answers are right for two classes whose state is known.</summary>
+    /// <param name="isInitialized">Takes the handle of a class.</param>
+    public static InitializedClasses? TryCreate(Func<nint, bool>? isInitialized)
+    {
+        GC.KeepAlive(Used.Value);
+        InitializedClasses? classes = isInitialized is null ? null : new(isInitialized);
+        return classes?.Includes(typeof(Used)) == true && !classes.Includes(typeof(Unused)) ? classes : null;
+    }
+
+    /// <summary>Whether reading the static fields of this class runs no code.</summary>
+    public bool Includes(Type type)
+    {
+        // The handle of a pointer or of a type parameter has another form, and that of a foreign Type may be anything.
+        bool isClass = type.GetType() == typeof(object).GetType() && HasMethodTable(type);
+        bool isInitialized = isClass && _isInitialized(type.TypeHandle.Value);
+        GC.KeepAlive(type);
+        return isInitialized;
+    }
+
+    private static bool HasMethodTable(Type type) =>
+        type is { HasElementType: false, IsFunctionPointer: false, ContainsGenericParameters: false };
+
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Without the members, the answer is null.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2075", Justification = "Without the members, the answer is null.")]
+    private static Func<nint, bool>? CompileQuestion()
+    {
+        if (!RuntimeFeature.IsDynamicCodeSupported)
+            return null;
+
+        Type? table = typeof(object).Assembly.GetType("System.Runtime.CompilerServices.MethodTable");
+        if (table?.GetField("AuxiliaryData", Members) is not { FieldType.IsPointer: true } data)
+            return null;
+
+        MethodInfo? getter = data.FieldType.GetElementType()!.GetMethod("get_IsClassInited", Members, []);
+        if (getter?.ReturnType != typeof(bool))
+            return null;
+
+        var method = new DynamicMethod(getter.Name, typeof(bool), [typeof(nint)], restrictedSkipVisibility: true);
+        ILGenerator code = method.GetILGenerator();
+        code.Emit(OpCodes.Ldarg_0);
+        code.Emit(OpCodes.Ldfld, data);
+        code.Emit(OpCodes.Call, getter);
+        code.Emit(OpCodes.Ret);
+        return method.CreateDelegate<Func<nint, bool>>();
+    }
+
+    private static class Used
+    {
+        public static readonly object Value = new();
+    }
+
+    // An explicit constructor, so that the runtime may not run it early, and a trimmer keeps it.
+    private static class Unused
+    {
+        static Unused() => GC.KeepAlive(new object());
+    }
+}

@@ -1,0 +1,30 @@
+namespace MemTrace;
+
+/// <summary>Finds what the caches of a tree count by themselves. No watch is charged for it.</summary>
+internal static class CountedStorage
+{
+    /// <summary>Objects that lead to all of it. Each enumeration asks the registered caches again, so it keeps no value alive.</summary>
+    public static IEnumerable<object> Of(MemoryTrace root)
+    {
+        TreeState tree = root.EnsureTree();
+        return CollectLedgers(root, [])
+            .Concat(
+                tree.Caches.AtOrBelow(root)
+                    .Select(cache => cache.Key)
+                    .OfType<IEvictable>()
+                    .SelectMany(cache => cache.CountedValues)
+            )
+            .Concat(tree.Mirror?.Source is { } source ? Of(source) : []);
+    }
+
+    // A ledger leads to all that it counts: the cache's entries, and the copies that are reported.
+    private static List<object> CollectLedgers(MemoryTrace node, List<object> ledgers)
+    {
+        (PartCharges[] charges, MemoryTrace[] children) = node.Contents();
+        foreach (PartCharges one in charges)
+            ledgers.Add(one.Ledger);
+        foreach (MemoryTrace child in children)
+            CollectLedgers(child, ledgers);
+        return ledgers;
+    }
+}
