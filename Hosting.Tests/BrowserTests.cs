@@ -68,8 +68,31 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync(page, "#error:not([hidden])", $"has no child '{odd.Name}'");
     }
 
+    [Theory]
+    [InlineData(PhoneWidth)]
+    [InlineData(DesktopWidth)]
+    public async Task Page_WithDefaultOptions_AccountsForTheProcess_AndHasNoEmptyPanel(int width)
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(width);
+        Builder.Services.AddSingleton<Outbox>();
+        await StartAsync();
+        App.Services.GetRequiredService<Outbox>().Add(20_000_000);
+        GC.Collect();
+
+        IPage page = await OpenAsync(browser);
+
+        await ShowsAsync(page, "#holders", "Outbox._unsent");
+        await ShowsAsync(page, "#process", "Rest of the live heap");
+        await ShowsAsync(page, "#process", "Holders20.");
+        await ShowsAsync(page, "#roots", "only while this page is open");
+        Assert.Equal(["Process", "Holders", "Managed heap"], await VisibleAsync(page, "h2"));
+        Assert.Equal(["Managed heap", "Holders", "Growing most", "Pressure"], await VisibleAsync(page, "dt"));
+        Assert.True(await page.EvaluateExpressionAsync<bool>("document.documentElement.scrollWidth <= innerWidth"));
+        Assert.Empty(_errors);
+    }
+
     [Fact]
-    public async Task Page_WithOnlyGauges_HasTheTreeFirst_AndNothingAboutCachesOrCopies()
+    public async Task Page_WithOnlyGauges_HasTheTree_AndNothingAboutCachesOrCopies()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(DesktopWidth);
         await StartAsync();
@@ -79,8 +102,8 @@ public sealed class BrowserTests : HostTest
 
         IPage page = await OpenAsync(browser);
 
-        Assert.Equal(["Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
-        Assert.Equal(["Trace", "Managed heap", "Pressure"], await VisibleAsync(page, "dt"));
+        Assert.Equal(["Process", "Holders", "Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
+        Assert.Equal(["Trace", "Managed heap", "Holders", "Growing most", "Pressure"], await VisibleAsync(page, "dt"));
         Assert.Equal(["Mirror._outbox 2.5 MB", "History._seen 1.0 KB"], await VisibleAsync(page, "#nodes .legend > *"));
         Assert.Empty(_errors);
     }
@@ -134,7 +157,7 @@ public sealed class BrowserTests : HostTest
         IPage page = await OpenAsync(browser);
 
         Assert.Equal(
-            ["Trace tree", "Trace by node", "Trace and managed heap", "Trace by part", "Caches", "Largest nodes"],
+            ["Process", "Holders", "Trace tree", "Trace by node", "Trace and managed heap", "Trace by part", "Caches", "Largest nodes"],
             await VisibleAsync(page, "h2")
         );
         string[] keys = await VisibleAsync(page, "#parts .legend > *");

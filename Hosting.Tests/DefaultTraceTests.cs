@@ -1,15 +1,13 @@
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>The hosts of other tests would log the bytes of the default trace.</summary>
+/// <summary>The hosts of other tests would include the bytes of the default trace.</summary>
 [CollectionDefinition(nameof(DefaultTraceTests), DisableParallelization = true)]
 [Collection(nameof(DefaultTraceTests))]
 public sealed class DefaultTraceTests : HostTest
 {
-    private int Warnings =>
-        App.Services.GetFakeLogCollector().GetSnapshot().Count(line => line.Id.Name == "DefaultTraceUnused");
-
     [Fact]
     public async Task HostThatUsesIt_LimitsAndShowsItsBytes()
     {
@@ -40,16 +38,37 @@ public sealed class DefaultTraceTests : HostTest
     }
 
     [Fact]
-    public async Task HostWithItsOwnRoot_LogsOnce_AndItsJsonHasNoNewFields()
+    public async Task HostWithItsOwnRoot_HasItsBytesInTheTotalAndTheLimit_UntilItEnds()
     {
-        await StartAsync("SampleInterval=00:00:00.01");
-        using IDisposable gauge = MemoryTrace.Default.Gauge(this, _ => 70);
-        MemoryTrace.Default.Measure();
+        await StartAsync("LimitBytes=100");
+        MemoryTrace root = Root;
+        using IDisposable gauge = MemoryTrace.Default.Child("Prefetcher._ready").Gauge(this, _ => 70);
 
-        await UntilAsync(() => Warnings > 0);
-        App.Services.GetRequiredService<RootTrace>().LogUnusedDefault();
+        await UntilAsync(() => root.TotalBytes == 70);
 
-        Assert.Equal(1, Warnings);
-        Assert.DoesNotMatch("measuredBytes|isIncomplete", (await ReportAsync()).ToJsonString());
+        Assert.Equal((false, null), (root.TryAdd(31), MemoryTrace.Default.LimitBytes));
+        JsonNode process = (await ReportAsync())["tree"]!["children"]![0]!;
+        Assert.Equal(("process", "Prefetcher._ready"), ((string?)process["name"], (string?)process["children"]![0]!["name"]));
+        await App.DisposeAsync();
+        Assert.Equal(0, root.TotalBytes);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task WatchOfACachedValue_HasItOnlyOnceTheCacheHasDroppedIt(bool usesDefault)
+    {
+        Builder.Services.AddTracedMemoryCache();
+        await StartAsync($"UsesDefaultTrace={usesDefault}");
+        IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
+        List<byte[]> seen = [cache.Set(1, new byte[1_000_000]), cache.Set(2, Tuple.Create(new byte[2_000_000])).Item1];
+        using IDisposable watch = MemoryTrace.Default.Watch(this, _ => seen);
+
+        Root.Measure();
+        Assert.InRange(Root.TotalBytes, 3_000_000, 3_002_000);
+
+        cache.Remove(2);
+        Root.Measure();
+        Assert.InRange(Root.TotalBytes, 3_000_000, 3_002_000);
     }
 }

@@ -99,7 +99,7 @@ public sealed class EndpointTests : HostTest
         Assert.Equal(99_990, (int?)report["tree"]?["omittedChildren"]);
         Assert.Equal(Root.TotalBytes - shown.Sum(), (long?)report["tree"]?["omittedBytes"]);
         Assert.Equal("""["groups","100000"]""", report["largest"]?[0]?["path"]?.ToJsonString());
-        Assert.InRange(report.ToJsonString().Length, 1, 10_000);
+        Assert.InRange(report.ToJsonString().Length, 1, 20_000);
     }
 
     [Fact]

@@ -35,6 +35,19 @@ public sealed class FrameworkRowTests : HostTest
     }
 
     [Fact]
+    public async Task ServiceThatAFieldRefersTo_NamesItsOwnRow_AndHasNoBuffers()
+    {
+        Builder.Services.AddOutputCache().AddSingleton<Purger>();
+        await StartAsync();
+        await Get<Purger>().Store.SetAsync("page", new byte[Size], null, TimeSpan.FromHours(1), Token);
+
+        MemoryRecount recount = Root.Recount(App.Services);
+
+        Assert.Equal(("MemoryOutputCacheStore", 0), (recount.Holders[0].Name, recount.Holders[0].BufferBytes));
+        Assert.Equal("Purger.Store", Root.Recount(Get<Purger>()).Holders[0].Name);
+    }
+
+    [Fact]
     public async Task WrapperBehindAService_NamesTheRow()
     {
         var outbox = new Outbox();
@@ -64,7 +77,7 @@ public sealed class FrameworkRowTests : HostTest
         Assert.Equal(
             !isTraced,
             message.Contains(
-                "AddTracedMemoryCache() to count the IMemoryCache in: Relay.Cache.",
+                "AddTracedMemoryCache() to count the IMemoryCache in: MemoryCache.",
                 StringComparison.Ordinal
             )
         );
@@ -107,4 +120,6 @@ public sealed class FrameworkRowTests : HostTest
 
     private T Get<T>()
         where T : notnull => App.Services.GetRequiredService<T>();
+
+    private sealed record Purger(IOutputCacheStore Store);
 }

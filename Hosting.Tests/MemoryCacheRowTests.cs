@@ -24,6 +24,26 @@ public sealed class MemoryCacheRowTests : HostTest
         );
     }
 
+    [Theory]
+    [InlineData("MemoryCache")]
+    [InlineData("Relay.Cache")]
+    [InlineData("Relay")]
+    public async Task SharedCacheThatAFieldRefersTo_HasItsOwnRowWithBuffers_WhichEitherNameAccepts(string name)
+    {
+        Builder.Services.AddMemoryCache().AddSingleton(Channel.CreateUnbounded<byte[]>()).AddSingleton<Relay>();
+        await StartAsync();
+        IMemoryCache cache = App.Services.GetRequiredService<Relay>().Cache;
+
+        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[1000]), App.Services);
+        MemoryRecount recount = Root.Recount(App.Services);
+
+        string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message;
+        Assert.StartsWith("128,000 bytes are not counted. That is the size of MemoryCache.", message);
+        Assert.StartsWith("MemoryCache grows", growth.ToString());
+        recount.Without(name).ThrowIfUncounted();
+        growth.Without(name).ThrowIfGrowing();
+    }
+
     [Fact]
     public async Task CacheThatAClassHasCreated_GetsNoAdviceToTraceTheContainers()
     {

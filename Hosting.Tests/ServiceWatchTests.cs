@@ -13,15 +13,21 @@ public sealed class ServiceWatchTests : HostTest
     private Outbox Outbox => App.Services.GetRequiredService<Outbox>();
 
     [Fact]
-    public async Task WithoutTheOption_NothingIsWalkedOrShown()
+    public async Task WithoutTheOption_HoldersAreReadOnlyForThePage_AndAreInNoTotal()
     {
-        await StartAsync();
+        await StartAsync("TraceLimit=1MiB");
         Outbox.Add(Size);
-
         Root.Measure();
+        App.Services.GetRequiredService<MemoryHistory>().Record();
+        Assert.Null(App.Services.GetRequiredService<HolderReader>().Recent);
 
+        // A reading gives up while other tests fill the heap.
+        JsonNode recount = null!;
+        await UntilAsync(async () => !(bool)(recount = (await ReportAsync())["recount"]!)["isIncomplete"]!);
+
+        Assert.Equal(("Outbox._unsent", false), ((string?)recount["holders"]![0]!["name"], (bool)recount["isInTotal"]!));
         Assert.Equal((0, null), (Root.TotalBytes, Root.LastRecount));
-        Assert.False((await ReportAsync()).AsObject().ContainsKey("recount"));
+        Assert.True(Root.TryAdd(1000));
     }
 
     [Fact]
@@ -86,7 +92,7 @@ public sealed class ServiceWatchTests : HostTest
     }
 
     [Fact]
-    public async Task LibraryCollectionInTheContainer_GoesToTheFieldThatHasIt()
+    public async Task CollectionInTheContainer_GoesToTheFieldThatHasIt_AndItsCacheDoesNot()
     {
         Builder.Services.AddSingleton(Channel.CreateUnbounded<byte[]>()).AddMemoryCache().AddSingleton<Relay>();
         await StartAsync();
@@ -95,7 +101,7 @@ public sealed class ServiceWatchTests : HostTest
         relay.Cache.Set(1, new byte[Size]);
 
         Assert.Equal(
-            [("Relay.Queue", 2 * Size), ("Relay.Cache", Size)],
+            [("Relay.Queue", 2 * Size), ("MemoryCache", Size)],
             Root.Recount(App.Services).Holders.Take(2).Select(holder => (holder.Name, holder.BufferBytes))
         );
     }
@@ -139,38 +145,6 @@ public sealed class ServiceWatchTests : HostTest
         );
         GC.KeepAlive(outside);
     }
-
-    [Fact]
-    public async Task HeapThatIsMostlyUnseen_IsLoggedOnce_WithTheNextSteps()
-    {
-        await StartAsync("WatchesServices=true SampleInterval=00:00:00.01");
-        byte[] outside = new byte[16 * Size];
-        GC.Collect();
-        Root.Measure();
-
-        await UntilAsync(() => Warnings().Length > 0);
-        App.Services.GetRequiredService<UnseenHeapMonitor>().LogOnce();
-
-        Assert.Matches(@"memtrace measure.*WatchAll\(typeof", Assert.Single(Warnings()));
-        GC.KeepAlive(outside);
-
-        string[] Warnings() =>
-            [
-                .. App
-                    .Services.GetFakeLogCollector()
-                    .GetSnapshot()
-                    .Where(line => line.Id.Name == "HeapUnseen")
-                    .Select(line => line.Message),
-            ];
-    }
-
-    [Theory]
-    [InlineData(32, 40, false)]
-    [InlineData(33, 40, true)]
-    [InlineData(100, 400, false)]
-    [InlineData(101, 400, true)]
-    public void UnseenHeap_IsNoticeable_AboveAQuarterAnd32MB(long outside, long live, bool isNoticeable) =>
-        Assert.Equal(isNoticeable, UnseenHeapMonitor.IsNoticeable(outside * 1_000_000, live * 1_000_000));
 }
 
 internal sealed class Outbox

@@ -36,7 +36,8 @@ public static class MemTraceServiceCollectionExtensions
             services.AddLogging().AddMetrics();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
             services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>().AddSingleton<IncompleteMonitor>();
-            services.AddSingleton<UnseenHeapMonitor>().AddSingleton<RefusalMonitor>();
+            services.AddSingleton<UnseenHeapMonitor>().AddSingleton<NativeGrowthMonitor>();
+            services.AddSingleton<RefusalMonitor>().AddSingleton<HolderReader>().AddSingleton<ProcessProbe>();
             services.AddSingleton<RootTrace>().AddSingleton<PressureMonitor>().AddSingleton<MemoryHistory>();
             services.AddSingleton(provider => provider.GetRequiredService<RootTrace>().Trace);
             services.AddSingleton(provider => provider.GetRequiredService<PressureMonitor>().Pressure);

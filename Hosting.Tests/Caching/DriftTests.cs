@@ -34,6 +34,26 @@ public sealed class DriftTests : CacheTest
         Assert.InRange(Root.TotalBytes, 1, 1000);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(5_000_000)]
+    public void ValueThatGrowsAmongManyThatDoNot_IsMeasuredAgainAfterEachRead(int firstBytes)
+    {
+        for (int key = 0; key < 1000; key++)
+            Cache.Set(key, new List<byte[]> { new byte[key == 700 ? firstBytes : 0] });
+        long before = Root.TotalBytes;
+
+        for (int reads = 1; reads <= 2; reads++)
+        {
+            List<byte[]> value = Cache.Get<List<byte[]>>(700)!;
+            ((TracedMemoryCache)Cache).CountChanges();
+            value.Add(new byte[1_000_000]);
+            ((TracedMemoryCache)Cache).CountChanges();
+
+            Assert.Equal(reads, (Root.TotalBytes - before) / 1_000_000);
+        }
+    }
+
     [Fact]
     public void ItemsThatAreCachedAfterTheirList_CountOnce()
     {

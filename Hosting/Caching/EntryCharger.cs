@@ -50,6 +50,8 @@ internal sealed class EntryCharger(
     // What a waiting value is taken to cost: at first a tree of about 100,000 objects, and then the last long walk's result.
     private long _presumedBytes = 4 << 20;
 
+    public ReadValues ReadValues { get; } = new(shapes);
+
     /// <summary>Charges a value that has just entered the cache, or drops its entry.</summary>
     public void ChargeNew(TracedEntry traced, in Declaration declaration)
     {
@@ -88,6 +90,9 @@ internal sealed class EntryCharger(
     public void CatchUpOnTimer()
     {
         CatchUp(WritesPerTick);
+        ReadValues.Tick(traced =>
+            Remeasure(traced, traced.HadLongWalk ? WalkBudget.Long() : WalkBudget.Short, awaitsResult: false).Steps
+        );
         _longWalks.Advance(WritesPerTick);
         for (int steps = StepsPerTick; steps > 0 && _longWalks.TakeReady() is { } item; )
         {

@@ -55,6 +55,11 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
 
     public EntryWriter Writer { get; }
 
+    public ReadValues ReadValues => _charger.ReadValues;
+
+    public IEnumerable<object> CountedValues =>
+        Ledger.ListEntries().Select(traced => traced.Entry?.Value).OfType<object>();
+
     public bool IsDisposed { get; private set; }
 
     public TimeSpan ScanInterval => _options.ExpirationScanFrequency;

@@ -175,14 +175,6 @@ internal static partial class Log
     public static partial void SizeOfFailed(this ILogger logger, Type type, Exception exception);
 
     [LoggerMessage(
-        20,
-        LogLevel.Warning,
-        "MemoryTrace.Default has {Bytes} bytes, which this host's limits and memory page do not include. "
-            + "Set MemTraceOptions.UsesDefaultTrace to include them."
-    )]
-    public static partial void DefaultTraceUnused(this ILogger logger, long bytes);
-
-    [LoggerMessage(
         21,
         LogLevel.Warning,
         "A gauge or a watched field of '{Node}' could not be read in full, so limits may not see its bytes. "
@@ -193,9 +185,9 @@ internal static partial class Log
     [LoggerMessage(
         22,
         LogLevel.Warning,
-        "At the last full collection, {OutsideBytes} of {LiveBytes} live bytes were outside the watched roots, so the trace and its "
-            + "limit do not see them. Run 'memtrace measure' to see what keeps them. If that is a static field, add its class "
-            + "with WatchAll(typeof(…)). This is logged once."
+        "At two full collections, much of the heap was outside the watched roots: {OutsideBytes} of {LiveBytes} live bytes. "
+            + "The trace and its limit do not see them. Run 'memtrace measure' to see what keeps them. If that is a static field, "
+            + "add its class with WatchAll(typeof(…)). This is logged once."
     )]
     public static partial void HeapUnseen(this ILogger logger, long outsideBytes, long liveBytes);
 
@@ -209,8 +201,8 @@ internal static partial class Log
     [LoggerMessage(
         24,
         LogLevel.Warning,
-        "The largest holders are {Holders}. All services hold {HeldBytes} bytes. "
-            + "To see the rest of the heap, such as static fields, run 'memtrace measure'."
+        "The largest holders are {Holders}. Services and static fields hold {HeldBytes} bytes. "
+            + "To see the rest of the heap, run 'memtrace measure'."
     )]
     public static partial void LargestHolders(this ILogger logger, string holders, long heldBytes);
 
@@ -223,4 +215,13 @@ internal static partial class Log
 
     [LoggerMessage(26, LogLevel.Information, "Memory has room again, and nothing is refused. Refusals: {Refusals}.")]
     public static partial void RefusalsEnded(this ILogger logger, long refusals);
+
+    [LoggerMessage(
+        27,
+        LogLevel.Warning,
+        "The memory outside the managed heap has grown by {GrowthBytes} to {NativeBytes} bytes, beside a steady heap. The trace "
+            + "does not see it. Look for native buffers or handles that are not released, and for threads or generated code that "
+            + "pile up. This is logged once."
+    )]
+    public static partial void NativeMemoryGrowing(this ILogger logger, long growthBytes, long nativeBytes);
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Microsoft.Extensions.Options;
 
@@ -6,9 +5,8 @@ namespace MemTrace.Hosting;
 
 /// <summary>Logs when the host begins to refuse, what holds its memory then, and when it has recovered. Not thread-safe.</summary>
 internal sealed class RefusalMonitor(
-    MemoryTrace root,
     MemoryPressure pressure,
-    IServiceProvider services,
+    HolderReader reader,
     IOptions<MemTraceOptions> options,
     GuardedLogger logger
 )
@@ -63,7 +61,10 @@ internal sealed class RefusalMonitor(
     private void LogHolders()
     {
         _readingsLeft--;
-        (MemoryRecount? recount, string? failure) = ReadHolders();
+
+        // The last reading may be older than the flood.
+        HolderReading? reading = reader.ReadNow();
+        MemoryRecount? recount = reading?.Recount;
         if (recount is { IsIncomplete: true } && _readingsLeft > 0)
             return;
 
@@ -71,16 +72,6 @@ internal sealed class RefusalMonitor(
         if (recount is { Holders: [_, ..] holders })
             logger.LargestHolders(string.Join("; ", holders.Take(LoggedHolders).Select(Describe)), recount.HeldBytes);
         else
-            logger.HoldersUnknown(failure ?? "The reading has found none.");
-    }
-
-    // The root's last reading may be older than the flood. Without one, a trace of its own keeps the bytes out of all limits.
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The reason for the missing holders is logged.")]
-    private (MemoryRecount? Recount, string? Failure) ReadHolders()
-    {
-        MemoryTrace trace = options.Value.WatchesServices ? root : new MemoryTrace("holders");
-        using IDisposable? watch = trace == root ? null : trace.WatchAll(services);
-        trace.Measure();
-        return (trace.LastRecount, trace.FindIncompleteReason());
+            logger.HoldersUnknown(reading?.Failure ?? "The reading has found none.");
     }
 }

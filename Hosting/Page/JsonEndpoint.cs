@@ -7,6 +7,8 @@ internal sealed class JsonEndpoint(
     PressureMonitor monitor,
     StallMonitor stalls,
     MemoryHistory history,
+    HolderReader reader,
+    ProcessProbe process,
     MemoryCacheRegistration? memoryCache = null
 )
 {
@@ -30,6 +32,7 @@ internal sealed class JsonEndpoint(
             node = found;
         }
 
+        HolderReading? reading = reader.ReadForPage();
         var summary = new TreeSummary(node);
         MemoryPressure pressure = monitor.Pressure;
         IReadOnlyList<MemoryHolder> holders = node.FindHolders();
@@ -42,7 +45,7 @@ internal sealed class JsonEndpoint(
             LimitOrNull(pressure.LimitBytes),
             root.LimitBytes,
             IsStalled: stalled.Length != 0,
-            MemorySample.Now(root, pressure),
+            MemorySample.Now(root, pressure, recount: null),
             history.ToArray(),
             summary.Tree,
             summary.Largest,
@@ -54,7 +57,8 @@ internal sealed class JsonEndpoint(
             [.. stalled.Select(RowOf)],
             [.. node.FindCaches().Select(RowOf)],
             new EvictionTotals(pressure.Evictions, pressure.EvictedBytes),
-            history.SummarizeRecount()
+            ProcessShares.Of(process.Read(), reading?.Recount),
+            reading is null ? null : history.Summarize(reading)
         );
         return Results.Json(report, ReportJsonContext.Default.MemoryReport);
     }

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace MemTrace.Hosting;
 
 /// <summary>The recent samples for the page's chart. It records nothing unless the page is mapped.</summary>
-internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
+internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure, HolderReader holders)
 {
     private const int Capacity = 300;
 
@@ -14,15 +14,8 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
 
     public MemorySample[] ToArray() => _samples.ToArray();
 
-    /// <summary>Null unless the trace watches roots.</summary>
-    public RecountSummary? SummarizeRecount() =>
-        trace.LastRecount is { } recount
-            ? RecountSummary.Of(
-                recount,
-                _samples.FirstOrDefault(sample => sample.Holders is [_, ..]),
-                recount.IsIncomplete ? trace.FindIncompleteReason() : null
-            )
-            : null;
+    public RecountSummary Summarize(HolderReading reading) =>
+        RecountSummary.Of(reading, _samples.FirstOrDefault(sample => sample.Holders is [_, ..]));
 
     public void Record()
     {
@@ -31,6 +24,6 @@ internal sealed class MemoryHistory(MemoryTrace trace, MemoryPressure pressure)
 
         if (_samples.Count == Capacity)
             _samples.TryDequeue(out _);
-        _samples.Enqueue(MemorySample.Now(trace, pressure));
+        _samples.Enqueue(MemorySample.Now(trace, pressure, holders.Recent?.Recount));
     }
 }

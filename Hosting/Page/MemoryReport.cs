@@ -23,6 +23,7 @@ internal sealed record MemoryReport(
     StallRow[] Stalls,
     CacheRow[] Caches,
     EvictionTotals Evictions,
+    ProcessShares Process,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RecountSummary? Recount
 );
 
@@ -44,14 +45,14 @@ internal sealed record MemorySample(
     // The history must stay small. A holder that was not among so many is taken to have been empty.
     private const int MaxHolders = 50;
 
-    public static MemorySample Now(MemoryTrace root, MemoryPressure pressure) =>
+    public static MemorySample Now(MemoryTrace root, MemoryPressure pressure, MemoryRecount? recount) =>
         new(
             DateTimeOffset.UtcNow,
             new GarbageCollectorMemoryUsage().Read().UsedBytes,
             pressure.UsedBytes,
             root.GetStatistics(),
             NodeSizes.Of(root),
-            root.LastRecount?.Holders.Take(MaxHolders).Select(holder => (holder.Name, holder.Bytes)).ToArray()
+            recount?.Holders.Take(MaxHolders).Select(holder => (holder.Name, holder.Bytes)).ToArray()
         );
 }
 

@@ -1,6 +1,6 @@
 namespace MemTrace.Hosting;
 
-/// <summary>The page's view of <see cref="MemoryTrace.LastRecount"/>.</summary>
+/// <summary>The page's view of a <see cref="HolderReading"/>.</summary>
 internal sealed record RecountSummary(
     int Roots,
     long HeldBytes,
@@ -13,16 +13,18 @@ internal sealed record RecountSummary(
     LiveHeap? LiveHeap,
     double AgeSeconds,
     int SkippedObjects,
-    string? IncompleteReason
+    string? IncompleteReason,
+    bool IsInTotal,
+    bool LacksStaticFields
 )
 {
     private const int MaxHolders = 20;
 
-    /// <param name="recount">The last reading.</param>
+    /// <param name="reading">The last reading.</param>
     /// <param name="oldest">The oldest sample that has holders, if any.</param>
-    /// <param name="incompleteReason">Null if it is complete.</param>
-    public static RecountSummary Of(MemoryRecount recount, MemorySample? oldest, string? incompleteReason)
+    public static RecountSummary Of(HolderReading reading, MemorySample? oldest)
     {
+        MemoryRecount recount = reading.Recount;
         HolderRow[] rows = [.. recount.Holders.Take(MaxHolders).Select(RowOf)];
         return new(
             recount.RootCount,
@@ -38,7 +40,9 @@ internal sealed record RecountSummary(
                 : null,
             Math.Max(0, (DateTimeOffset.UtcNow - recount.ReadAt).TotalSeconds),
             recount.SkippedObjects,
-            incompleteReason
+            reading.Failure,
+            reading.IsInTotal,
+            recount.LacksStaticFields
         );
 
         HolderRow RowOf(RecountedHolder holder)

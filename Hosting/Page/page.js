@@ -25,12 +25,15 @@
  * @typedef {{ bytes: number, outsideBytes: number, isNoticeable: boolean }} LiveHeap
  * @typedef {{ roots: number, heldBytes: number, countedBytes: number, isIncomplete: boolean, holders: HolderRow[],
  *   omittedCount: number, omittedBytes: number, growthSince: string | null, liveHeap: LiveHeap | null,
- *   ageSeconds: number, skippedObjects: number, incompleteReason: string | null }} Recount
+ *   ageSeconds: number, skippedObjects: number, incompleteReason: string | null, isInTotal: boolean,
+ *   lacksStaticFields: boolean }} Recount
+ * @typedef {{ heldBytes: number | null, otherLiveBytes: number | null, garbageBytes: number, freeBytes: number,
+ *   nativeBytes: number }} ProcessShares
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
  *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
  *   waiting: HolderList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
- *   evictions: { count: number, bytes: number }, recount?: Recount }} MemoryReport
+ *   evictions: { count: number, bytes: number }, process: ProcessShares, recount?: Recount }} MemoryReport
  */
 
 /** @typedef {Node | string} Content */
@@ -233,23 +236,42 @@ function showParts({ history, current, traceLimitBytes }, usedParts) {
 
 /**
  * The trace's limit says nothing about the heap, so a limit is drawn only with the usage that it applies to.
- * @type {(report: MemoryReport) => void}
+ * @type {(report: MemoryReport, hasTrace: boolean) => void}
  */
-function showProcess({ history, current, source, limitBytes }) {
+function showHeap({ history, current, source, limitBytes }, hasTrace) {
     const samples = [...history, current];
     const measured = sources[source];
-    const totals = [
-        { name: "heap", style: "heap", bytes: samples.map((sample) => sample.heapBytes) },
-        { name: "trace", style: "trace", bytes: samples.map((sample) => sample.trace.totalBytes) },
-    ];
+    const totals = [{ name: "heap", style: "heap", bytes: samples.map((sample) => sample.heapBytes) }];
+    if (hasTrace) totals.push({ name: "trace", style: "trace", bytes: samples.map((sample) => sample.trace.totalBytes) });
     if (measured) totals.unshift({ name: "usage", style: "usage", bytes: samples.map((sample) => sample.usedBytes) });
     const limit = measured ? limitBytes : null;
-    byId("heap-title").textContent = measured ? `${measured}, heap and trace` : "Trace and managed heap";
+    const titles = hasTrace ? [", heap and trace", "Trace and managed heap"] : [" and heap", "Managed heap"];
+    byId("heap-title").textContent = measured ? measured + titles[0] : titles[1];
     fill("heap", [
         ...chart(samples, totals, limit),
         legend(totals, limit),
-        small("The heap includes garbage and objects that the trace does not count."),
+        small(`The heap includes garbage${hasTrace ? " and objects that the trace does not count" : ""}.`),
     ]);
+}
+
+/** @type {(process: ProcessShares) => void} */
+function showProcess({ heldBytes, otherLiveBytes, garbageBytes, freeBytes, nativeBytes }) {
+    const liveName = heldBytes === null ? "Live heap" : "Rest of the live heap";
+    const garbage =
+        otherLiveBytes === null
+            ? { name: "Rest of the heap", note: "Live objects or garbage, until a full collection tells" }
+            : { name: "Garbage", note: "With what is new since the last reading" };
+    const shares = [
+        { name: "Holders", style: "trace", bytes: heldBytes ?? 0, note: "The fields and services below" },
+        { name: liveName, style: "live", bytes: otherLiveBytes ?? 0, note: "At the last full collection" },
+        { ...garbage, style: "garbage", bytes: garbageBytes },
+        { name: "Free", style: "free", bytes: freeBytes, note: "Kept by the collector for new objects" },
+        { name: "Outside the heap", style: "native", bytes: nativeBytes, note: "The runtime, code, stacks and native buffers" },
+    ].filter(({ bytes }) => bytes > 0);
+    const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);
+    const items = shares.map(({ name, style, bytes, note }) => element("li", { class: style }, row(name, size(bytes)), small(note)));
+    fill("process-size", [size(total)]);
+    fill("process", [segmentedBar(shares, total), element("ul", {}, ...items)]);
 }
 
 /** @type {(name: string, value: string, note: string, style?: string) => Element} */
@@ -257,20 +279,24 @@ const figure = (name, value, note, style = "") =>
     element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
 
 /** @type {(recount: Recount) => Element[]} */
-function recountFigures({ holders, heldBytes, liveHeap }) {
+function recountFigures({ holders, heldBytes, liveHeap, isInTotal }) {
     const [grown] = holders
         .filter(({ growthBytes }) => isWorthShowing(growthBytes, heldBytes + (liveHeap?.outsideBytes ?? 0)))
         .sort((a, b) => b.growthBytes - a.growthBytes);
+    const growing = grown
+        ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name)
+        : figure("Growing most", "None", "by 1% of the heap");
+    if (!isInTotal) return [figure("Holders", size(heldBytes), "in no total or limit"), growing];
     return [
-        grown ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name) : figure("Growing most", "None", "by 1% of the heap"),
+        growing,
         liveHeap
             ? figure("Unseen", percent(liveHeap.outsideBytes, liveHeap.bytes), "of the live heap", liveHeap.isNoticeable ? "High" : "")
             : figure("Unseen", "Unknown", "before a full collection"),
     ];
 }
 
-/** @type {(report: MemoryReport, hasRequests: boolean) => void} */
-function showFigures(report, hasRequests) {
+/** @type {(report: MemoryReport, hasTrace: boolean, hasRequests: boolean) => void} */
+function showFigures(report, hasTrace, hasRequests) {
     const { current, source, limitBytes, traceLimitBytes, level, isStalled, measures, evictions, caches } = report;
     const { trace, heapBytes, usedBytes } = current;
     /** @type {(limit: number | null) => string} */
@@ -280,7 +306,8 @@ function showFigures(report, hasRequests) {
     const [deciding] = measures;
     const heap = measures.find(({ kind }) => kind === "Heap");
     const figures = [
-        figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
+        (hasTrace || traceLimitBytes !== null) &&
+            figure("Trace", size(trace.totalBytes), of(traceLimitBytes) + (trace.isIncomplete ? ", incomplete" : "")),
         measured !== undefined && figure(measured, size(usedBytes), of(limitBytes)),
         figure("Managed heap", size(heapBytes), `${heap ? `${of(heap.limitBytes)}, ` : ""}with garbage`),
         ...(report.recount ? recountFigures(report.recount) : []),
@@ -457,20 +484,21 @@ function outsideItem({ bytes, outsideBytes }, fullBytes) {
             {},
             `Of ${size(bytes)} at the last full collection. Run `,
             element("code", {}, "memtrace measure"),
-            " to see what keeps it. ",
-            element("code", {}, "WatchAll(typeof(…))"),
-            " adds the static fields of a class.",
+            " to see what keeps it.",
         ),
     );
 }
 
 /** @type {(recount: Recount) => Content[]} */
-function describeRoots({ roots, heldBytes, countedBytes, skippedObjects, growthSince, liveHeap }) {
+function describeRoots({ roots, heldBytes, countedBytes, skippedObjects, growthSince, liveHeap, isInTotal, lacksStaticFields }) {
+    const left = roots
+        ? `${count(roots, "root is left, and holds", "roots are left, and hold")} ${size(heldBytes)}. `
+        : "No root is left: all were garbage collected or unregistered. ";
     return [
-        roots
-            ? `${count(roots, "root is left, and holds", "roots are left, and hold")} ${size(heldBytes)}. `
-            : "No root is left: all were garbage collected or unregistered. ",
-        `The rest of the trace counts ${size(countedBytes)}. `,
+        ...(isInTotal
+            ? [left, `The rest of the trace counts ${size(countedBytes)}. `]
+            : ["They are read only while this page is open. ", element("code", {}, "WatchesServices"), " puts them into the total and its limit. "]),
+        lacksStaticFields ? "Static fields are not read, because this runtime does not tell which classes are initialized. " : "",
         skippedObjects ? `Skipped ${count(skippedObjects, "object", "objects")} whose type cannot be read. ` : "",
         growthSince ? `Growth is since ${new Date(growthSince).toLocaleTimeString()}. ` : "",
         ...(liveHeap ? [] : ["To see what is outside the roots, run ", element("code", {}, "memtrace measure"), "."]),
@@ -504,14 +532,17 @@ function show(report, path) {
     const hasRequests = traces.some(
         (trace) => trace.reservedBytes + trace.waitingRequests + trace.refusedRequests + trace.canceledRequests > 0,
     );
-    showFigures(report, hasRequests);
+    const hasTrace = traces.some((trace) => trace.totalBytes > 0 || trace.isIncomplete);
+    showFigures(report, hasTrace, hasRequests);
+    showProcess(report.process);
     if (report.recount) showRecount(report.recount);
     // A root without children would only repeat the total of the holders.
-    const hasTree = !report.recount || path.length > 0 || report.tree.children.length > 0;
+    const repeatsHolders = report.recount?.isInTotal && report.tree.children.length === 0;
+    const hasTree = path.length > 0 || (hasTrace && !repeatsHolders);
     for (const id of ["tree", "nodes"]) byId(id).closest("section")?.toggleAttribute("hidden", !hasTree);
     showNodes(report);
     showParts(report, usedParts);
-    showProcess(report);
+    showHeap(report, hasTrace);
     // The name of the only part would say the same at each node.
     fill("tree", [treeItem(report.tree, path, report.tree.totalBytes || 1, usedParts.length > 1 ? usedParts : [])]);
     /** @type {(path: string[]) => Element} */

@@ -53,6 +53,7 @@ using (MemoryTrace.Default.Gauge(root, _ => 7))
 }
 
 WatchField();
+ReadStatics();
 CompareGraphs();
 Console.WriteLine($".NET {Environment.Version} {(RuntimeFeature.IsDynamicCodeSupported ? "with" : "without")} a just-in-time compiler: {failures} failures\n{root.Snapshot()}");
 return failures;
@@ -86,6 +87,15 @@ void CompareGraphs()
     var faults = GraphSurvey.Run(seeds: 1);
     faults.AddRange(SeededProgram.Run(seeds: 300));
     Expect(0, faults.Count, string.Join('\n', faults));
+}
+
+[UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
+void ReadStatics()
+{
+    if (!RuntimeFeature.IsDynamicCodeSupported) return;
+    var (rows, faults) = StaticsSurvey.Run();
+    Expect(0, faults.Count, string.Join('\n', faults));
+    if (Environment.Version.Major == 8) Expect(-1, rows?.Length ?? -1, "static fields");
 }
 
 void Expect(long expected, long actual, string what)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime;
 using MemTrace;
 using MemTrace.Tests.Graphs;
@@ -13,6 +14,25 @@ if (args is ["graphs"])
 {
     Console.WriteLine($"server: {GCSettings.IsServerGC}");
     GraphSurvey.Run(seeds: 1).ForEach(Console.WriteLine);
+    return;
+}
+
+if (args is ["statics"])
+{
+    (string[]? rows, List<string> faults) = StaticsSurvey.Run();
+    Console.WriteLine(string.Join(Environment.NewLine, [.. faults, .. rows ?? ["The runtime cannot be asked."]]));
+    return;
+}
+
+if (args is ["late-statics"])
+{
+    LateStaticsRun.Print();
+    return;
+}
+
+if (args is ["totals"])
+{
+    SeededTotal.Print(int.Parse(Environment.GetEnvironmentVariable("MEMTRACE_SEEDS")!, CultureInfo.InvariantCulture));
     return;
 }
 

@@ -43,6 +43,9 @@ internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : 
 
     public bool AwaitsLongWalk { get; set; }
 
+    /// <summary>Whether it is in the queue of <see cref="ReadValues"/>.</summary>
+    public bool AwaitsWalkAfterRead { get; set; }
+
     /// <summary>Its row in the <see cref="EntryTable"/>, while it is charged.</summary>
     public int Row { get; set; }
 
@@ -61,6 +64,13 @@ internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : 
     protected override bool IsReleased => _entry is null;
 
     public void NoteReleased() => (_entry, Cost) = (null, default);
+
+    // Only a value with references can grow, and a declared size is the user's to keep true.
+    protected override void OnRead()
+    {
+        if (!AwaitsWalkAfterRead && Cost.Source is SizeSource.Estimated or SizeSource.Incomplete)
+            Cache.ReadValues.Add(this);
+    }
 
     protected override void OnLeft(bool isReplaced) => Cache.Ledger.Release(this, keepsRoom: isReplaced);
 }

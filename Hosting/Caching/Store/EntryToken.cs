@@ -98,13 +98,19 @@ internal abstract class EntryToken(TracedMemoryCache cache) : IChangeToken, IDis
 
     protected abstract void OnLeft(bool isReplaced);
 
+    protected abstract void OnRead();
+
     // An unexplained poll is a read through a cast to MemoryCache, or a scan for expired entries. Scans keep their distance.
     private void NotePoll()
     {
         (long now, bool isRead) = (cache.Now, s_isReading);
         bool isTooSoonForScan = _wasLastPollUnexplained && now - LastSeenAt < cache.ScanInterval.Ticks / 2;
         if (isRead || isTooSoonForScan)
+        {
             WasRead = true;
+            OnRead();
+        }
+
         (LastSeenAt, WasPolled, _wasLastPollUnexplained) = (now, true, !isRead);
     }
 

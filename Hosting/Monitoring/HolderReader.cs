@@ -1,0 +1,89 @@
+using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Options;
+
+namespace MemTrace.Hosting;
+
+/// <summary>Reads the holders for the page and the log, also if the root watches no services. Thread-safe.</summary>
+/// <remarks>It then reads only on request, and on a trace of its own, which keeps the bytes out of all totals and limits.</remarks>
+internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, IOptions<MemTraceOptions> options)
+{
+    // Readings for the page take at most a tenth of the time.
+    private const int PauseToWorkRatio = 9;
+
+    private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
+
+    // The page asks at least so often.
+    private static readonly TimeSpan s_maxAge = TimeSpan.FromSeconds(15);
+
+    private readonly Lock _reading = new();
+    private readonly MemoryTrace _own = new("holders");
+    private volatile HolderReading? _last;
+    private long _readAt;
+    private TimeSpan _pause;
+
+    /// <summary>The root's last reading, or else a recent one of its own. It reads nothing.</summary>
+    public HolderReading? Recent =>
+        LastOf(root) ?? (Stopwatch.GetElapsedTime(Volatile.Read(ref _readAt)) < s_maxAge ? _last : null);
+
+    /// <summary>The root's last reading, or else one of its own, which it repeats if that is due. Null under Native AOT.</summary>
+    public HolderReading? ReadForPage()
+    {
+        if (LastOf(root) is { } watched)
+            return watched;
+
+        if (RuntimeFeature.IsDynamicCodeSupported && _reading.TryEnter())
+        {
+            try
+            {
+                if (Stopwatch.GetElapsedTime(_readAt) >= _pause)
+                    ReadOwn();
+            }
+            finally
+            {
+                _reading.Exit();
+            }
+        }
+
+        return _last;
+    }
+
+    public HolderReading? ReadNow()
+    {
+        if (options.Value.WatchesServices)
+        {
+            root.Measure();
+            return LastOf(root);
+        }
+
+        lock (_reading)
+            return ReadOwn();
+    }
+
+    private HolderReading? LastOf(MemoryTrace trace) =>
+        trace.LastRecount is { } recount
+            ? new(recount, recount.IsIncomplete ? trace.FindIncompleteReason() : null, IsInTotal: trace == root)
+            : null;
+
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The result has the reason for the missing holders.")]
+    private HolderReading? ReadOwn()
+    {
+        long startedAt = Stopwatch.GetTimestamp();
+        using (_own.WatchAll(services))
+        {
+            _own.Measure();
+            _last = LastOf(_own);
+        }
+
+        TimeSpan pause = PauseToWorkRatio * Stopwatch.GetElapsedTime(startedAt);
+        _pause = pause > s_minPause ? pause : s_minPause;
+        Volatile.Write(ref _readAt, Stopwatch.GetTimestamp());
+        return _last;
+    }
+}
+
+/// <param name="Recount">The holders.</param>
+/// <param name="Failure">Why it is incomplete, if it is.</param>
+/// <param name="IsInTotal">Whether its bytes are in the host's total.</param>
+internal sealed record HolderReading(MemoryRecount Recount, string? Failure, bool IsInTotal);
