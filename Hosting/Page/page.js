@@ -478,7 +478,7 @@ function outsideItem({ bytes, outsideBytes }, fullBytes) {
         "li",
         {},
         row(element("em", {}, "Outside the roots"), size(outsideBytes)),
-        segmentedBar([{ style: "other", bytes: outsideBytes }], fullBytes),
+        segmentedBar([{ style: "live", bytes: outsideBytes }], fullBytes),
         element(
             "small",
             {},
