@@ -102,7 +102,10 @@ public sealed class BrowserTests : HostTest
 
         IPage page = await OpenAsync(browser);
 
-        Assert.Equal(["Process", "Holders", "Trace tree", "Trace by node", "Trace and managed heap"], await VisibleAsync(page, "h2"));
+        Assert.Equal(
+            ["Process", "Holders", "Trace tree", "Trace by node", "Trace and managed heap"],
+            await VisibleAsync(page, "h2")
+        );
         Assert.Equal(["Trace", "Managed heap", "Holders", "Growing most", "Pressure"], await VisibleAsync(page, "dt"));
         Assert.Equal(["Mirror._outbox 2.5 MB", "History._seen 1.0 KB"], await VisibleAsync(page, "#nodes .legend > *"));
         Assert.Empty(_errors);
@@ -157,7 +160,16 @@ public sealed class BrowserTests : HostTest
         IPage page = await OpenAsync(browser);
 
         Assert.Equal(
-            ["Process", "Holders", "Trace tree", "Trace by node", "Trace and managed heap", "Trace by part", "Caches", "Largest nodes"],
+            [
+                "Process",
+                "Holders",
+                "Trace tree",
+                "Trace by node",
+                "Trace and managed heap",
+                "Trace by part",
+                "Caches",
+                "Largest nodes",
+            ],
             await VisibleAsync(page, "h2")
         );
         string[] keys = await VisibleAsync(page, "#parts .legend > *");

@@ -48,7 +48,10 @@ public sealed class DefaultTraceTests : HostTest
 
         Assert.Equal((false, null), (root.TryAdd(31), MemoryTrace.Default.LimitBytes));
         JsonNode process = (await ReportAsync())["tree"]!["children"]![0]!;
-        Assert.Equal(("process", "Prefetcher._ready"), ((string?)process["name"], (string?)process["children"]![0]!["name"]));
+        Assert.Equal(
+            ("process", "Prefetcher._ready"),
+            ((string?)process["name"], (string?)process["children"]![0]!["name"])
+        );
         await App.DisposeAsync();
         Assert.Equal(0, root.TotalBytes);
     }

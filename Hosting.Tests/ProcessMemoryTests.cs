@@ -56,7 +56,10 @@ public sealed class ProcessMemoryTests : HostTest
             GC.Collect();
             inbox.Clear();
             Root.Measure();
-            return UnseenHeapMonitor.IsNoticeable(Root.LastRecount!.OutsideBytes!.Value, Root.LastRecount.LiveHeapBytes!.Value);
+            return UnseenHeapMonitor.IsNoticeable(
+                Root.LastRecount!.OutsideBytes!.Value,
+                Root.LastRecount.LiveHeapBytes!.Value
+            );
         }
     }
 

@@ -25,7 +25,10 @@ public sealed class ServiceWatchTests : HostTest
         JsonNode recount = null!;
         await UntilAsync(async () => !(bool)(recount = (await ReportAsync())["recount"]!)["isIncomplete"]!);
 
-        Assert.Equal(("Outbox._unsent", false), ((string?)recount["holders"]![0]!["name"], (bool)recount["isInTotal"]!));
+        Assert.Equal(
+            ("Outbox._unsent", false),
+            ((string?)recount["holders"]![0]!["name"], (bool)recount["isInTotal"]!)
+        );
         Assert.Equal((0, null), (Root.TotalBytes, Root.LastRecount));
         Assert.True(Root.TryAdd(1000));
     }

@@ -66,7 +66,11 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
             ? new(recount, recount.IsIncomplete ? trace.FindIncompleteReason() : null, IsInTotal: trace == root)
             : null;
 
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The result has the reason for the missing holders.")]
+    [UnconditionalSuppressMessage(
+        "AOT",
+        "IL3050",
+        Justification = "The result has the reason for the missing holders."
+    )]
     private HolderReading? ReadOwn()
     {
         long startedAt = Stopwatch.GetTimestamp();

@@ -60,7 +60,10 @@ internal sealed class UnseenHeapMonitor(
         if (!IsNoticeable(figures) || Environment.TickCount64 < _nextCollectionAt || !process.TryCollect())
             return null;
 
-        (_nextCollectionAt, _pauseMilliseconds) = (Environment.TickCount64 + _pauseMilliseconds, 2 * _pauseMilliseconds);
+        (_nextCollectionAt, _pauseMilliseconds) = (
+            Environment.TickCount64 + _pauseMilliseconds,
+            2 * _pauseMilliseconds
+        );
         root.Measure();
         return ReadFigures();
     }

@@ -19,10 +19,17 @@ internal sealed record ProcessShares(
     {
         long? held = recount is { Holders: [_, ..] } ? Math.Min(recount.HeldBytes, process.HeapBytes) : null;
         long rest = process.HeapBytes - (held ?? 0);
-        long? measured = held is not null ? recount!.OutsideBytes
+        long? measured =
+            held is not null ? recount!.OutsideBytes
             : process.Collection > 0 ? process.LiveBytes
             : null;
         long? otherLive = measured > rest ? rest : measured;
-        return new(held, otherLive, rest - (otherLive ?? 0), process.ManagedBytes - process.HeapBytes, process.NativeBytes);
+        return new(
+            held,
+            otherLive,
+            rest - (otherLive ?? 0),
+            process.ManagedBytes - process.HeapBytes,
+            process.NativeBytes
+        );
     }
 }

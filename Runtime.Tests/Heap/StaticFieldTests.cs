@@ -10,7 +10,14 @@ public sealed class StaticFieldTests : MeasuringTest
     [Fact]
     public async Task Reading_HasThoseInUse_RunsNoConstructor_AndLoadsNoAssembly() =>
         Assert.Equal(
-            ["InAStruct.Slice", "Lazily.Bytes", "Named.Bytes", "Plain.Items", "Repository.s_rows", "WithoutConstructor.Bytes"],
+            [
+                "InAStruct.Slice",
+                "Lazily.Bytes",
+                "Named.Bytes",
+                "Plain.Items",
+                "Repository.s_rows",
+                "WithoutConstructor.Bytes",
+            ],
             await SubjectProcess.RunAsync("statics")
         );
 
@@ -33,15 +40,22 @@ public sealed class StaticFieldTests : MeasuringTest
 
         Assert.Equal(
             [true, false, false, false, false],
-            new[] { typeof(Late<int>), typeof(Late<string>), typeof(Late<object>), typeof(Late<>), typeof(int*) }.Select(
-                classes.Includes
-            )
+            new[]
+            {
+                typeof(Late<int>),
+                typeof(Late<string>),
+                typeof(Late<object>),
+                typeof(Late<>),
+                typeof(int*),
+            }.Select(classes.Includes)
         );
     }
 
     [Fact]
     public void AnswerThatIsWrongForAKnownClass_IsNotUsed() =>
-        Assert.All(new Func<nint, bool>?[] { null, _ => true, _ => false }, one => Assert.Null(InitializedClasses.TryCreate(one)));
+        Assert.All(new Func<nint, bool>?[] { null, _ => true, _ => false }, one =>
+            Assert.Null(InitializedClasses.TryCreate(one))
+        );
 
     [Fact]
     public void RuntimeThatCannotBeAsked_HasNoneRead_AndTheResultSaysSo()

@@ -133,7 +133,10 @@ public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
         MemoryRecount recount = Root.Recount(own);
 
         Assert.Equal(3, recount.CountedBytes / Size);
-        Assert.StartsWith("30,000 bytes", Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message);
+        Assert.StartsWith(
+            "30,000 bytes",
+            Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message
+        );
         GC.KeepAlive(foreign);
     }
 
@@ -142,7 +145,9 @@ public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
     {
         using IDisposable included = Root.IncludeDefault();
 
-        Assert.All([Root, Root.Child("a"), Default], node => Assert.Throws<InvalidOperationException>(node.IncludeDefault));
+        Assert.All([Root, Root.Child("a"), Default], node =>
+            Assert.Throws<InvalidOperationException>(node.IncludeDefault)
+        );
     }
 
     [Fact]

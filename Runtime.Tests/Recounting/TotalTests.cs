@@ -20,7 +20,9 @@ public sealed class TotalTests : MeasuringTest
         Assert.Equal(seeds, lines.Length);
         Assert.All(lines, line =>
         {
-            double[] figures = Array.ConvertAll(line.Split(' '), one => double.Parse(one, CultureInfo.InvariantCulture));
+            double[] figures = Array.ConvertAll(line.Split(' '), one =>
+                double.Parse(one, CultureInfo.InvariantCulture)
+            );
             Assert.InRange(figures[1] / figures[2], 0.95, 1.05);
         });
     }
@@ -67,7 +69,10 @@ public sealed class TotalTests : MeasuringTest
 
         Root.Measure();
 
-        Assert.Equal(("Cluster.Brokers", 20), (Root.LastRecount!.Holders[0].Name, Root.LastRecount.Holders[0].Bytes / Size));
+        Assert.Equal(
+            ("Cluster.Brokers", 20),
+            (Root.LastRecount!.Holders[0].Name, Root.LastRecount.Holders[0].Bytes / Size)
+        );
         GC.KeepAlive(services);
     }
 

@@ -101,6 +101,8 @@ internal sealed class SeededTotal : IDisposable
         if (hasGauge)
             _registrations.Add(node.Gauge(owner, _ => gaugeBytes));
         if (count is Count.Watch or Count.GaugeAndWatch)
-            _registrations.Add(node.Watch(owner, _ => field, _random.Next(3) == 0 ? WatchKind.Cache : WatchKind.Holder));
+            _registrations.Add(
+                node.Watch(owner, _ => field, _random.Next(3) == 0 ? WatchKind.Cache : WatchKind.Holder)
+            );
     }
 }

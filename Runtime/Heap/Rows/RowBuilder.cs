@@ -70,7 +70,9 @@ internal static class RowBuilder
             Label above = region.Parent is null ? s_unnamed : labels[region.Parent];
             labels.Add(
                 region,
-                region.IsBehindField ? LabelOfService(region, above, ofContainers.Contains(region)) : LabelOf(region, above)
+                region.IsBehindField
+                    ? LabelOfService(region, above, ofContainers.Contains(region))
+                    : LabelOf(region, above)
             );
         }
 

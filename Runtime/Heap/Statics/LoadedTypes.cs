@@ -78,7 +78,10 @@ internal sealed class LoadedTypes
         return unresolved.Count > 0
             && AncestorsOf(type)
                 .Where(ancestor => ancestor.Owner != type.Owner)
-                .SelectMany(ancestor => ancestor.VirtualMethods, (owner, method) => owner.Metadata.GetString(method.Name))
+                .SelectMany(
+                    ancestor => ancestor.VirtualMethods,
+                    (owner, method) => owner.Metadata.GetString(method.Name)
+                )
                 .Any(unresolved.Contains);
     }
 
@@ -89,7 +92,10 @@ internal sealed class LoadedTypes
         {
             foreach (EntityHandle handle in type.Parents)
             {
-                if (type.Owner.Resolve(SignatureTypes.WithoutArguments(type.Metadata, handle)) is { } parent && ancestors.Add(parent))
+                if (
+                    type.Owner.Resolve(SignatureTypes.WithoutArguments(type.Metadata, handle)) is { } parent
+                    && ancestors.Add(parent)
+                )
                     pending.Push(parent);
             }
         }
@@ -100,7 +106,9 @@ internal sealed class LoadedTypes
     // A reference leads to the assembly's own context, or else to the default one.
     private LoadedAssembly? FindReferenced(Assembly from, string name)
     {
-        _byName ??= AppDomain.CurrentDomain.GetAssemblies().ToLookup(one => one.GetName().Name, StringComparer.OrdinalIgnoreCase);
+        _byName ??= AppDomain
+            .CurrentDomain.GetAssemblies()
+            .ToLookup(one => one.GetName().Name, StringComparer.OrdinalIgnoreCase);
         return (FindIn(AssemblyLoadContext.GetLoadContext(from)) ?? FindIn(AssemblyLoadContext.Default)) is { } found
             ? Open(found)
             : null;

@@ -17,7 +17,8 @@ internal sealed class ProgramStatics(HeapWalker walk)
     private StaticMetadata? _metadata;
     private int _loadsOfMetadata;
 
-    static ProgramStatics() => AppDomain.CurrentDomain.AssemblyLoad += (_, _) => Interlocked.Increment(ref s_assemblyLoads);
+    static ProgramStatics() =>
+        AppDomain.CurrentDomain.AssemblyLoad += (_, _) => Interlocked.Increment(ref s_assemblyLoads);
 
     /// <summary>False if the runtime does not tell which classes are initialized.</summary>
     public bool CanRead => _initialized is not null;

@@ -55,8 +55,12 @@ internal sealed class SignatureTypes : List<EntityHandle>, ISignatureTypeProvide
     public bool GetTypeFromReference(MetadataReader reader, TypeReferenceHandle handle, byte rawTypeKind) =>
         AddType(reader, handle);
 
-    public bool GetTypeFromSpecification(MetadataReader reader, object? genericContext, TypeSpecificationHandle handle, byte rawTypeKind) =>
-        AddType(reader, handle);
+    public bool GetTypeFromSpecification(
+        MetadataReader reader,
+        object? genericContext,
+        TypeSpecificationHandle handle,
+        byte rawTypeKind
+    ) => AddType(reader, handle);
 
     public bool GetGenericInstantiation(bool genericType, ImmutableArray<bool> typeArguments) =>
         !typeArguments.Contains(false);

@@ -39,10 +39,14 @@ internal sealed class StaticMetadata
 
         return Array.FindAll(type.GetFields(StaticRoot.Statics), field =>
         {
-            FieldDefinition definition = metadata.GetFieldDefinition(MetadataTokens.FieldDefinitionHandle(field.MetadataToken));
+            FieldDefinition definition = metadata.GetFieldDefinition(
+                MetadataTokens.FieldDefinitionHandle(field.MetadataToken)
+            );
             SignatureTypes named = [];
             definition.DecodeSignature(named, null);
-            return MayHoldSharedObjects(metadata, definition) && AreLoadable(owner, named) && HeapLayout.HasReferences(field.FieldType);
+            return MayHoldSharedObjects(metadata, definition)
+                && AreLoadable(owner, named)
+                && HeapLayout.HasReferences(field.FieldType);
         });
     }
 
@@ -50,10 +54,12 @@ internal sealed class StaticMetadata
     private static bool HasStaticObjects(DefinedType type) =>
         !type.Metadata.StringComparer.StartsWith(type.Definition.Name, "<>")
         && !type.Metadata.StringComparer.StartsWith(type.Definition.Name, "<PrivateImplementationDetails>")
-        && type.Definition.GetFields().Any(field => MayHoldSharedObjects(type.Metadata, type.Metadata.GetFieldDefinition(field)));
+        && type.Definition.GetFields()
+            .Any(field => MayHoldSharedObjects(type.Metadata, type.Metadata.GetFieldDefinition(field)));
 
     private static bool MayHoldSharedObjects(MetadataReader metadata, FieldDefinition field) =>
-        (field.Attributes & (FieldAttributes.Static | FieldAttributes.Literal | FieldAttributes.HasFieldRVA)) == FieldAttributes.Static
+        (field.Attributes & (FieldAttributes.Static | FieldAttributes.Literal | FieldAttributes.HasFieldRVA))
+            == FieldAttributes.Static
         && SignatureTypes.KindOf(metadata, field) != SignatureTypeKind.Unknown
         && !field.GetCustomAttributes().Any(one => IsThreadStatic(metadata, one));
 
@@ -66,10 +72,14 @@ internal sealed class StaticMetadata
     private Type? TryLoad(LoadedAssembly owner, EntityHandle type)
     {
         SignatureTypes named = [];
-        if (!named.AddType(owner.Metadata, type) || SignatureTypes.WithoutArguments(owner.Metadata, type) is not { IsNil: false } head)
+        if (
+            !named.AddType(owner.Metadata, type)
+            || SignatureTypes.WithoutArguments(owner.Metadata, type) is not { IsNil: false } head
+        )
             return null;
 
-        bool isUninteresting = owner.Resolve(head) is { } defined
+        bool isUninteresting =
+            owner.Resolve(head) is { } defined
             && !(Assemblies.OriginOf(defined.Owner.Assembly) == Origin.Program && HasStaticObjects(defined));
         if (isUninteresting || !AreLoadable(owner, named))
             return null;

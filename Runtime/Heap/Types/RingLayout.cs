@@ -15,7 +15,12 @@ internal sealed class RingLayout
         new(typeof(Queue<>).FullName!, "_array", "_head", "_size"),
         new(typeof(Queue).FullName!, "_array", "_head", "_size"),
         new("System.Collections.Generic.Deque`1", "_array", "_head", "_size"),
-        new("System.Collections.Concurrent.ConcurrentQueueSegment`1", "_slots", "_headAndTail.Head", "_headAndTail.Tail")
+        new(
+            "System.Collections.Concurrent.ConcurrentQueueSegment`1",
+            "_slots",
+            "_headAndTail.Head",
+            "_headAndTail.Tail"
+        )
         {
             Laps = 2,
             Next = "_nextSegment",

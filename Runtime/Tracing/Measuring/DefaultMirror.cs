@@ -123,7 +123,9 @@ internal sealed class DefaultMirror : IDisposable
 
             _source = source;
             MemoryTrace node = NodeFor(source);
-            Samplers.Gauges.Add(Registration<long>.Create(node, source, ReadUnmeasuredBytes, kind: null, isMirrored: true));
+            Samplers.Gauges.Add(
+                Registration<long>.Create(node, source, ReadUnmeasuredBytes, kind: null, isMirrored: true)
+            );
         }
     }
 

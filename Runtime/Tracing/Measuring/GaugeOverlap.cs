@@ -19,7 +19,9 @@ internal sealed class GaugeOverlap(
     /// <param name="reader">Reads their fields.</param>
     public Sample[] Run(Registration<long>[] registrations, GaugedFields reader)
     {
-        bool hasChargedField = Array.Exists(fields, one => one is { Value: not null, Kind: not WatchKind.CountedCache });
+        bool hasChargedField = Array.Exists(fields, one =>
+            one is { Value: not null, Kind: not WatchKind.CountedCache }
+        );
         List<Gauge> gauges = hasChargedField ? FindGaugesOfFields(registrations, reader) : [];
         if (gauges.Count == 0)
             return walk(fields);
@@ -62,7 +64,11 @@ internal sealed class GaugeOverlap(
 
     private Sample[] WalkWith(List<Gauge> gauges, WatchKind kind)
     {
-        WatchedField[] all = [.. fields, .. gauges.Select(one => new WatchedField(one.Owner, one.Value, kind, IsOfGauge: true))];
+        WatchedField[] all =
+        [
+            .. fields,
+            .. gauges.Select(one => new WatchedField(one.Owner, one.Value, kind, IsOfGauge: true)),
+        ];
         Sample[] samples = walk(all);
 
         // A large array is old from the start, so even as garbage it would keep young owners alive.

@@ -19,7 +19,9 @@ internal sealed class OwnerTable
 
     public void AddRange(WatchedField[] fields)
     {
-        bool hasCountedCache = Array.Exists(fields, static one => one is { Kind: WatchKind.CountedCache, IsOfGauge: false });
+        bool hasCountedCache = Array.Exists(fields, static one =>
+            one is { Kind: WatchKind.CountedCache, IsOfGauge: false }
+        );
         bool hasCache = Array.Exists(fields, static field => field.Kind == WatchKind.Cache);
         foreach (WatchedField field in fields)
         {

@@ -73,7 +73,9 @@ public sealed class MemoryRecount
     public void ThrowIfUncounted(long toleranceBytes = 4096)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(toleranceBytes);
-        RecountedHolder[] rows = Array.FindAll(_held.Holders, row => !row.IsExact && !_accepted.Includes(row.Name, row.Fields));
+        RecountedHolder[] rows = Array.FindAll(_held.Holders, row =>
+            !row.IsExact && !_accepted.Includes(row.Name, row.Fields)
+        );
         long covering = Saturating.Add(_counted.CoveringBytes, _gauges.Cover(rows));
         bool isUncounted = rows.Sum(row => row.Buffers.Unwatched) - covering > toleranceBytes;
         ThrowIf(isUncounted || _held.UnreportedCopies > 0, () => ForUncounted(_held, rows, covering, isUncounted));

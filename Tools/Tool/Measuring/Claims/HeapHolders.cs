@@ -97,9 +97,7 @@ internal sealed class HeapHolders
     /// <param name="collections">These stay with their fields, also if a service container has them too.</param>
     private void StopAtLibraryObjects(HashSet<int> collections)
     {
-        var kept = _graph.Reach(reference =>
-            IsKeptByLibrary(reference) && !collections.Contains(reference.Target)
-        );
+        var kept = _graph.Reach(reference => IsKeptByLibrary(reference) && !collections.Contains(reference.Target));
 
         // A buffer leads nowhere, so a holder can have it although a pool or a stream refers to it.
         foreach (var node in kept)

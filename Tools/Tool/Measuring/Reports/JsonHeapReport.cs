@@ -122,7 +122,9 @@ internal static class JsonHeapReport
         {
             if (text.Append(part, 0, length).Length > MaxMegabytes * 1_000_000)
                 throw new BadInputException(
-                    Words.Printable($"'{path}' has more than {MaxMegabytes} MB, so it is no report of 'memtrace measure --format json'.")
+                    Words.Printable(
+                        $"'{path}' has more than {MaxMegabytes} MB, so it is no report of 'memtrace measure --format json'."
+                    )
                 );
         }
 
