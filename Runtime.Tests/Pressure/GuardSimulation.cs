@@ -210,7 +210,7 @@ internal sealed class GuardSimulation : IDisposable
     private void WatchStore()
     {
         _trace.LimitBytes = LimitBytes;
-        _trace.Child("store").Watch(this, static self => self.ReadStore());
+        _trace.Child("store").Watch(_seenByRoots, _ => ReadStore());
         if (_kind == SimulatedLimit.WatchedRoots)
             _trace.WatchAll([_seenByRoots]);
     }

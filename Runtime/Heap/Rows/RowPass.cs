@@ -82,22 +82,29 @@ internal sealed class RowPass : IReferenceVisitor
         }
     }
 
-    // The objects that it meets can lead to the static fields of further classes.
+    // Owners get only what nothing else has reached. The objects that it meets can lead to the static fields of further classes.
     private void RunTurnsWith(ImpliedRoots implied)
     {
-        foreach (object owner in implied.Owners)
-            _turns.Add(owner, new(Turn.Owners, _survey.Regions.Libraries), isMarked: false);
-        foreach (object value in implied.WatchedValues)
-            _turns.Add(value, new(Turn.WatchedValues, _survey.Regions.Libraries), isMarked: false);
-
         int added = 0;
-        do
+        foreach (
+            IEnumerable<object> late in (IEnumerable<object>[])
+                [
+                    [],
+                    implied.Owners,
+                    implied.WatchedValues,
+                ]
+        )
         {
-            for (; added < implied.Statics.Count; added++)
-                AddStatics(implied.Statics[added]);
-            RunTurns();
-            implied.AddGenericClasses(_types.All.Select(type => type.Facts));
-        } while (added < implied.Statics.Count);
+            foreach (object value in late)
+                ClaimForTurn(value, _survey.Regions.Libraries);
+            do
+            {
+                for (; added < implied.Statics.Count; added++)
+                    AddStatics(implied.Statics[added]);
+                RunTurns();
+                implied.AddGenericClasses(_types.All.Select(type => type.Facts));
+            } while (added < implied.Statics.Count);
+        }
     }
 
     private void AddFirstHolders()

@@ -28,11 +28,5 @@ internal enum Turn
     /// <summary>Pools, waiters, and the collections that only the framework's services keep.</summary>
     Rest,
 
-    /// <summary>The owners of gauges and watches that nothing else has reached.</summary>
-    Owners,
-
-    /// <summary>The values of watches that their owners do not have.</summary>
-    WatchedValues,
-
     Doubles,
 }

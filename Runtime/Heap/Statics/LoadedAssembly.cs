@@ -13,6 +13,9 @@ internal sealed class LoadedAssembly(
     Func<string, LoadedAssembly?> findReferenced
 )
 {
+    // Assemblies of different versions can forward a type to each other.
+    private const int MaxForwards = 8;
+
     private readonly Dictionary<EntityHandle, DefinedType?> _resolved = [];
 
     // The types that are not nested, and those that it forwards.
@@ -48,10 +51,12 @@ internal sealed class LoadedAssembly(
             ? findReferenced(metadata.GetString(metadata.GetAssemblyReference((AssemblyReferenceHandle)scope).Name))
             : this;
 
-    private DefinedType? Find(string @namespace, string name)
+    private DefinedType? Find(string @namespace, string name, int forwards = 0)
     {
         EntityHandle found = (_byName ??= IndexNames()).GetValueOrDefault((@namespace, name));
-        return found.Kind == HandleKind.AssemblyReference ? AssemblyOf(found)?.Find(@namespace, name) : Resolve(found);
+        return found.Kind == HandleKind.AssemblyReference && forwards < MaxForwards
+            ? AssemblyOf(found)?.Find(@namespace, name, forwards + 1)
+            : Resolve(found);
     }
 
     private Dictionary<(string, string), EntityHandle> IndexNames()

@@ -38,16 +38,20 @@ internal sealed class StaticMetadata
             return [];
 
         return Array.FindAll(type.GetFields(StaticRoot.Statics), field =>
-        {
-            FieldDefinition definition = metadata.GetFieldDefinition(
-                MetadataTokens.FieldDefinitionHandle(field.MetadataToken)
-            );
-            SignatureTypes named = [];
-            definition.DecodeSignature(named, null);
-            return MayHoldSharedObjects(metadata, definition)
-                && AreLoadable(owner, named)
-                && HeapLayout.HasReferences(field.FieldType);
-        });
+            DefinitionOf(metadata, field) is { } definition
+            && MayHoldSharedObjects(metadata, definition)
+            && IsLoadable(owner, definition)
+            && HeapLayout.HasReferences(field.FieldType)
+        );
+    }
+
+    // The metadata lacks a field that a hot reload has added.
+    private static FieldDefinition? DefinitionOf(MetadataReader metadata, FieldInfo field)
+    {
+        FieldDefinitionHandle handle = MetadataTokens.FieldDefinitionHandle(field.MetadataToken);
+        return MetadataTokens.GetRowNumber(handle) <= metadata.FieldDefinitions.Count
+            ? metadata.GetFieldDefinition(handle)
+            : null;
     }
 
     // The compiler's own classes only cache lambdas and constants.
@@ -71,28 +75,40 @@ internal sealed class StaticMetadata
 
     private Type? TryLoad(LoadedAssembly owner, EntityHandle type)
     {
-        SignatureTypes named = [];
-        if (
-            !named.AddType(owner.Metadata, type)
-            || SignatureTypes.WithoutArguments(owner.Metadata, type) is not { IsNil: false } head
-        )
-            return null;
-
-        bool isUninteresting =
-            owner.Resolve(head) is { } defined
-            && !(Assemblies.OriginOf(defined.Owner.Assembly) == Origin.Program && HasStaticObjects(defined));
-        if (isUninteresting || !AreLoadable(owner, named))
-            return null;
-
         try
         {
-            return owner.Assembly.ManifestModule.ResolveType(MetadataTokens.GetToken(type));
+            return IsCandidate(owner, type)
+                ? owner.Assembly.ManifestModule.ResolveType(MetadataTokens.GetToken(type))
+                : null;
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The program cannot have used a class that does not load.
             return null;
         }
+    }
+
+    private bool IsCandidate(LoadedAssembly owner, EntityHandle type)
+    {
+        EntityHandle head = SignatureTypes.WithoutArguments(owner.Metadata, type);
+        bool hasNoStatics =
+            head.IsNil
+            || (
+                owner.Resolve(head) is { } defined
+                && !(Assemblies.OriginOf(defined.Owner.Assembly) == Origin.Program && HasStaticObjects(defined))
+            );
+        if (hasNoStatics)
+            return false;
+
+        SignatureTypes named = [];
+        return named.AddType(owner.Metadata, type) && AreLoadable(owner, named);
+    }
+
+    private bool IsLoadable(LoadedAssembly owner, FieldDefinition field)
+    {
+        SignatureTypes named = [];
+        field.DecodeSignature(named, null);
+        return AreLoadable(owner, named);
     }
 
     private bool AreLoadable(LoadedAssembly owner, SignatureTypes types)

@@ -41,7 +41,7 @@ internal sealed class ReadingBudget
             Math.Min(FixedBytes / 2 + _liveBytes / ShareOfHeapForMarks, _halfOfRoom / 2) / IdentityMarks.BytesPerObject
         );
 
-    /// <summary>Leaves out what was allocated to describe a type. That happens once in a process.</summary>
+    /// <summary>Leaves out what was allocated to describe a type, which happens once in a process, or to list the owners of registrations.</summary>
     public void Excuse(long allocatedBytes) => _excusedBytes += allocatedBytes;
 
     /// <summary>Leaves out what was allocated before the first object: by the user's functions, and for each registration.</summary>

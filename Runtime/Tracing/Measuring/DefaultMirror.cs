@@ -107,12 +107,12 @@ internal sealed class DefaultMirror : IDisposable
     }
 
     // A gauge counts toward limits, so it must not have the buffers of a pool that is outside of them.
-    private static long ReadUnmeasuredBytes(MemoryTrace source) =>
-        Math.Max(
-            0,
-            TraceCount.Read(source, watchedFieldBytes: 0, gaugeBytes: 0).TotalBytes
-                - source.Read(isWithBelow: true).Claims.ExemptRented
-        );
+    private static long ReadUnmeasuredBytes(MemoryTrace source)
+    {
+        TraceReading reading = source.Read(isWithBelow: true);
+        long unmeasured = TraceCount.UnmeasuredBytesOf(new MemoryTraceStatistics(reading));
+        return Saturating.Add(unmeasured - reading.Claims.ExemptRented, reading.Parts.Total);
+    }
 
     private void Start(MemoryTrace source)
     {

@@ -119,7 +119,7 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
             return null;
 
         var implied = new ImpliedRoots(new ProgramStatics(walk), roots.Exists(static root => root is IServiceProvider));
-        implied.AddProgramClasses();
+        long allocated = GC.GetAllocatedBytesForCurrentThread();
         foreach (Registration<long> gauge in gauges.Registrations.ToArray())
             implied.AddOwner(gauge.ReadOwner());
         foreach (Registration<object?> watch in reading.Registrations.Where(static watch => !watch.IsRoot))
@@ -130,6 +130,8 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
                 implied.WatchedValues.Add(value);
         }
 
+        walk.Options.Budget?.Excuse(GC.GetAllocatedBytesForCurrentThread() - allocated);
+        implied.AddProgramClasses();
         return implied;
     }
 
