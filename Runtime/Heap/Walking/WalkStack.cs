@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace MemTrace;
 
 /// <summary>The objects whose references a walk has yet to read, at one word for each. Not thread-safe.</summary>
@@ -44,12 +46,10 @@ internal sealed class WalkStack
     {
         if (layout.IsArray)
             ReadElements((Array)popped, layout.Reader!, visitor);
-        else if (layout.Ring is not { } ring)
+        else if (layout.Ring is null)
             ReadFields(popped, layout, visitor);
-        else if (_cursors.Count > 0 && _cursors[_cursors.Count - 1].Start == popped)
-            ReadItems(_cursors.RemoveLast(), ring, visitor);
         else
-            BeginRing(popped, layout, ring, visitor);
+            ReadRing(popped, layout, visitor);
     }
 
     public void Clear()
@@ -58,6 +58,16 @@ internal sealed class WalkStack
         _begun.Clear();
         _cursors.Clear();
         (_parent, _ringArray) = (null, null);
+    }
+
+    // Inlined, its cursors would be cleared on the stack for every object of a walk.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void ReadRing(object popped, TypeFacts layout, IReferenceVisitor visitor)
+    {
+        if (_cursors.Count > 0 && _cursors[_cursors.Count - 1].Start == popped)
+            ReadItems(_cursors.RemoveLast(), layout.Ring!, visitor);
+        else
+            BeginRing(popped, layout, layout.Ring!, visitor);
     }
 
     // The cursor goes below the next segment, so that all segments are counted at one moment.
