@@ -350,8 +350,16 @@ public sealed partial class SolutionFixTests
     [Theory]
     [InlineData("await in Jobs.Send", "", "it is no field")]
     [InlineData("Jobs._gone", "", "no such field")]
-    [InlineData("Jobs._items", "readonly List<Func<int>> _items = [];", "does not look into tasks, delegates")]
-    [InlineData("Jobs._items", "readonly List<Task<byte[]>> _items = [];", "does not look into tasks, delegates")]
+    [InlineData(
+        "Jobs._items",
+        "readonly List<Func<int>> _items = [];",
+        "does not look into unfinished tasks, delegates"
+    )]
+    [InlineData(
+        "Jobs._items",
+        "readonly List<Task<byte[]>> _items = [];",
+        "does not look into unfinished tasks, delegates"
+    )]
     [InlineData("Jobs._items", "[ThreadStatic] static List<string>? _items;", "each thread")]
     [InlineData(
         "Jobs._items",

@@ -212,17 +212,16 @@ public sealed partial class SolutionFixTests
     }
 
     [Theory]
-    [InlineData("static MemTrace.MemoryTrace Root = new(\"own\");", "give those classes your trace")]
-    [InlineData("static void AddMemTrace() => AddMemTrace();", "Set MemTraceOptions.UsesDefaultTrace")]
-    public async Task Report_SaysThatTheOwnRootLacksTheDefaultTrace(string member, string remedy)
+    [InlineData("static MemTrace.MemoryTrace Root = new(\"own\");", true)]
+    [InlineData("static void Start() => new MemTrace.MemoryTrace(\"own\").IncludeDefault();", false)]
+    public async Task Report_SaysWhetherTheOwnRootLacksTheDefaultTrace(string member, bool isLacking)
     {
-        var result = await FixWithRuntimeAsync($"class Host {{ {member} }}\nclass C {{ {Rows}{AddRow} }}");
+        var result = await FixWithRuntimeAsync($"class Host {{ {member} }}
+class C {{ {Rows}{AddRow} }}");
 
-        Assert.StartsWith(
-            "The root trace at App.cs:3 and its limit lack what is counted in MemoryTrace.Default.",
-            result.Totals[^1]
-        );
-        Assert.Contains(remedy, result.Totals[^1]);
+        const string Warning =
+            "The root trace at App.cs:3 and its limit lack what is counted in MemoryTrace.Default. Call IncludeDefault()";
+        Assert.Equal(isLacking, result.Totals[^1].StartsWith(Warning, StringComparison.Ordinal));
     }
 
     private Task<FixResult> FixWithRuntimeAsync(string source, bool watches = false)

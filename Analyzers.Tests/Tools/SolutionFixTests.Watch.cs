@@ -153,7 +153,7 @@ public sealed partial class SolutionFixTests
         AddRuntime("Queues");
         Assert.True(await FixAsync() is { Files: [], Notes: ["'memtrace fix --watch' would fix 1 warning."] });
         var result = await FixAsync(watches: true);
-        Assert.Contains("a watch does not look into tasks, delegates", Assert.Single(result.Left).Reason);
+        Assert.Contains("a watch does not look into unfinished tasks, delegates", Assert.Single(result.Left).Reason);
         Assert.Matches("'Cache._entries' cannot be watched, .*memtrace init --install", Assert.Single(result.Notes));
     }
 

@@ -19,6 +19,10 @@ internal enum Turn
     Containers,
 
     Services,
+
+    /// <summary>The static fields that no root names. Many only refer to what a service has.</summary>
+    Statics,
+
     Awaits,
 
     /// <summary>Pools, waiters, and the collections that only the framework's services keep.</summary>

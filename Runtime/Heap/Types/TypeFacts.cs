@@ -18,23 +18,26 @@ internal sealed class TypeFacts : TypeLayout
 
     // Zero unless the type is a string or an array of numbers.
     private readonly int _numberBytes;
+    private readonly bool _endsWatch;
 
     private TypeFacts(Type type, ObjectRole role)
         : base(type, mayCompile: role != ObjectRole.Stop)
     {
         (Type, Role) = (type, role);
-        EndsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
+        _endsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
         if (role == ObjectRole.Stop)
             return;
 
         Type? element = type == typeof(string) ? typeof(char) : type.GetElementType();
         _numberBytes = element is not null && IsNumber(element) ? HeapLayout.OfField(element) : 0;
         IndexArray = Array.Exists(ReferenceFields, IsBuckets) ? typeof(int[]) : KeyArrayOf(ReferenceFields);
+        Ring = RingLayout.Of(type);
 
         // The task of a suspended method stands for that method.
         Type written = ObjectRoles.StateMachineOf(type) ?? type;
         Origin = Assemblies.OriginOf(written);
         IsOfProgram = TestDoubles.IsOfProgram(written);
+        IsService = role == ObjectRole.Service || (role == ObjectRole.Storage && ObjectRoles.IsMemoryCache(type));
         IsPlainMemoryCache = Origin == Origin.MemoryCache && type.Name == "MemoryCache";
         AwaitName = role == ObjectRole.Await ? HolderNames.OfAwait(written) : null;
         ServiceName = role is ObjectRole.Service or ObjectRole.Storage ? HolderNames.OfService(type) : null;
@@ -46,9 +49,6 @@ internal sealed class TypeFacts : TypeLayout
 
     public ObjectRole Role { get; }
 
-    /// <inheritdoc cref="ObjectRoles.EndsWatch"/>
-    public bool EndsWatch { get; }
-
     public Origin Origin { get; }
 
     /// <inheritdoc cref="TestDoubles.IsOfProgram"/>
@@ -56,6 +56,12 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <summary>The type of those of its arrays that are no buffers: the buckets of a hash table, or a queue of keys.</summary>
     public Type? IndexArray { get; }
+
+    /// <inheritdoc cref="RingLayout.Of"/>
+    public RingLayout? Ring { get; }
+
+    /// <summary>Whether it is a service of the framework. Its memory caches are, and its collections are not.</summary>
+    public bool IsService { get; }
 
     /// <summary>Whether it is the <c>MemoryCache</c> of the .NET libraries itself, which does not count its entries.</summary>
     public bool IsPlainMemoryCache { get; }
@@ -90,6 +96,9 @@ internal sealed class TypeFacts : TypeLayout
         TypeReferences.ForgetAll();
         s_all.Clear();
     }
+
+    /// <summary>Whether the walk of a watched field stops at this object. A finished task leads only to its outcome.</summary>
+    public bool EndsWatch(object value) => _endsWatch && value is not Task { IsCompleted: true };
 
     /// <summary>The bytes of its content if the object is a buffer, and otherwise zero.</summary>
     /// <param name="value">An object of this type.</param>

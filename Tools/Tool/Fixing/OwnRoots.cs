@@ -8,9 +8,6 @@ namespace MemTrace.Tool.Fixing;
 /// <summary>Finds a root trace that the solution creates. Its total and its limit lack what a fix counts in <c>MemoryTrace.Default</c>.</summary>
 internal static class OwnRoots
 {
-    private const string HostMethod = "AddMemTrace";
-    private const string HostOption = "UsesDefaultTrace";
-
     /// <summary>What to tell the user about the first one outside of test projects. Null if there is none.</summary>
     public static async Task<string?> WarningAsync(Solution solution)
     {
@@ -20,14 +17,12 @@ internal static class OwnRoots
         {
             if (await project.GetCompilationAsync() is not { } code || TraceMembers.TypeIn(code) is null)
                 continue;
-            if (CallsIn(code, Mentions.UnnamedConstructor).FirstOrDefault(IsNewTrace) is { Syntax: { } creation })
-                return Warning(
-                    creation,
-                    "Use MemoryTrace.Default as that root, or give those classes your trace and name it in the new lines."
-                );
-            var usesDefault = code.SyntaxTrees.Any(file => Mentions.TokensOf(file, HostOption) is not []);
-            if (!usesDefault && CallsIn(code, HostMethod).FirstOrDefault() is { Syntax: { } host })
-                return Warning(host, $"Set MemTraceOptions.{HostOption} to true.");
+            var includesDefault = CallsIn(code, "IncludeDefault").Any();
+            if (
+                !includesDefault
+                && CallsIn(code, Mentions.UnnamedConstructor).FirstOrDefault(IsNewTrace) is { Syntax: { } creation }
+            )
+                return Warning(creation);
         }
 
         return null;
@@ -47,9 +42,9 @@ internal static class OwnRoots
         where call is not null
         select call;
 
-    private static string Warning(SyntaxNode root, string remedy)
+    private static string Warning(SyntaxNode root)
     {
         var place = root.GetLocation().GetLineSpan();
-        return $"The root trace at {Path.GetFileName(place.Path)}:{place.StartLinePosition.Line + 1} and its limit lack what is counted in MemoryTrace.Default. {remedy}";
+        return $"The root trace at {Path.GetFileName(place.Path)}:{place.StartLinePosition.Line + 1} and its limit lack what is counted in MemoryTrace.Default. Call IncludeDefault() on that root, or give those classes your trace and name it in the new lines.";
     }
 }

@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Holders.States;
 /// <summary>Tells where the runtime's walk of a watched field ends before the payload.</summary>
 internal static class WalkStops
 {
-    public const string Reason = "a watch does not look into tasks, delegates or native memory";
+    public const string Reason = "a watch does not look into unfinished tasks, delegates or native memory";
 
     /// <summary>Whether one lies between a field and the bytes of a store.</summary>
     public static bool Hide(Arrival store)
