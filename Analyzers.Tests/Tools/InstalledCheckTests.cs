@@ -33,7 +33,7 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
 
     [Fact]
     public void The_path_of_a_kept_copy_ends_where_it_is_stored() =>
-        Assert.Matches(@"2\. line 15: it is stored in '_outbox'\r?\n\r?\n", setups.Output);
+        Assert.Matches(@"3\. line 15: they are stored in '_outbox'\r?\n\r?\n", setups.Output);
 
     [Fact]
     public void The_name_in_a_size_is_explained() =>

@@ -216,8 +216,7 @@ public sealed partial class SolutionFixTests
     [InlineData("static void Start() => new MemTrace.MemoryTrace(\"own\").IncludeDefault();", false)]
     public async Task Report_SaysWhetherTheOwnRootLacksTheDefaultTrace(string member, bool isLacking)
     {
-        var result = await FixWithRuntimeAsync($"class Host {{ {member} }}
-class C {{ {Rows}{AddRow} }}");
+        var result = await FixWithRuntimeAsync($"class Host {{ {member} }}\nclass C {{ {Rows}{AddRow} }}");
 
         const string Warning =
             "The root trace at App.cs:3 and its limit lack what is counted in MemoryTrace.Default. Call IncludeDefault()";

@@ -323,3 +323,20 @@ namespace NumbersInNewEntry.Correct
         }
     }
 }
+
+// Each of these belongs to a caller that is not in sight.
+namespace CallerPassesAPlaceForTheResult.Faulty
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Table(IBlocks blocks)
+    {
+        public void Serve(long id, TaskCompletionSource<byte[]> reply) => reply.TrySetResult(blocks.Get(id)); // MT1010
+
+        public void Fill(long id, Span<ReadOnlyMemory<byte>> results) => results[0] = blocks.Get(id); // MT1010
+    }
+}

@@ -184,3 +184,51 @@ namespace IteratorIsStored.Faulty
         public void Open() => _rows = Format.Rows(blocks.Get());
     }
 }
+
+// The consumer decides how long the scan has its block.
+namespace ScanKeepsItsBlock.Faulty
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Table(IBlocks blocks)
+    {
+        public IEnumerable<long> Keys(long id)
+        {
+            byte[] block = blocks.Get(id);
+            for (int offset = 0; offset < block.Length; offset += 8)
+                yield return BitConverter.ToInt64(block, offset); // MT1010
+        }
+    }
+}
+
+// The count lasts until the enumerator is disposed.
+namespace ScanKeepsItsBlock.Correct
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Table(IBlocks blocks, MemoryTrace trace)
+    {
+        public IEnumerable<long> Keys(long id)
+        {
+            byte[] block = blocks.Get(id);
+            trace.Add(block.Length);
+            try
+            {
+                for (int offset = 0; offset < block.Length; offset += 8)
+                    yield return BitConverter.ToInt64(block, offset);
+            }
+            finally
+            {
+                trace.Subtract(block.Length);
+            }
+        }
+    }
+}

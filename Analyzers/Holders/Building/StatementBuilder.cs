@@ -32,6 +32,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
                 break;
             case IReturnOperation { Kind: OperationKind.YieldReturn } next:
                 Yield(member.Evaluate(next.ReturnedValue));
+                HoldVariables(next, SinkKind.Yield, task: null);
                 break;
             case IReturnOperation exit:
                 writer.Link(member.Evaluate(exit.ReturnedValue), member.Result);
@@ -70,13 +71,13 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     {
         // The solver keeps one way to each node, so the task and the variables have a sink each.
         writer.Link(task, writer.Sink(SinkKind.Await, task: task), EdgeKind.Load, AccessSlot.Captured);
-        HoldVariables(operation, task);
+        HoldVariables(operation, SinkKind.Await, task);
     }
 
     /// <summary>Returns the sink for all that the function keeps alive while it waits.</summary>
-    private Node HoldVariables(IOperation operation, Node? task)
+    private Node HoldVariables(IOperation operation, SinkKind kind, Node? task)
     {
-        var wait = writer.Sink(SinkKind.Await, task: task);
+        var wait = writer.Sink(kind, task: task);
         writer.LinkAll(_enumerated.SelectMany(kept => kept).Where(value => value?.Function == writer.Function), wait);
 
         // A lazy sequence may be the one that the loop waits for, which has no element yet.
@@ -90,7 +91,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     {
         while (sequence?.ResultOf is var (wrapper, _) && wrapper.Method.HasTag("forwards"))
             sequence = wrapper.Arguments[wrapper.Self];
-        var wait = HoldVariables(loop, sequence);
+        var wait = HoldVariables(loop, SinkKind.Await, sequence);
         var arguments = sequence?.ResultOf?.Call.Arguments.Skip(1) ?? [];
         foreach (var argument in arguments.Where(one => one?.Shape.IsLazy == false))
             writer.Link(argument, wait, isPossible: true);

@@ -142,6 +142,9 @@ internal enum SinkKind
     /// <summary>The value stays alive during an <c>await</c>.</summary>
     Await,
 
+    /// <summary>The value stays alive until the consumer of an iterator asks for its next element.</summary>
+    Yield,
+
     /// <summary>Work that nothing waits for has the value.</summary>
     Task,
 

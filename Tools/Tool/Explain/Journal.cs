@@ -111,12 +111,6 @@ internal sealed class Journal : Check
         bool IsPassedWhole(Symbol copy) => copy != call.Receiver && !call.Sizes.Exists(size => size.Copy == copy);
     }
 
-    public override void OnExit(PathRun path, Boundary boundary, Value[] values)
-    {
-        foreach (var value in boundary == Boundary.Started ? values : [])
-            AddForCopies(path, value, "goes to a task that may run on until the method waits");
-    }
-
     public override void OnWait(PathRun path)
     {
         foreach (var copy in path.State.Copies.Where(IsUsedByOtherTask))

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -11,11 +12,13 @@ internal static class CountResults
     public static bool IgnoresRefusal(Count count) =>
         !count.IsEnd && CountScopes.SuccessOf(count) is not null && !IsAsked(count.Syntax, count.Function);
 
-    /// <summary><c>Ensure(budget.TryCharge(copy.Length));</c> may throw after a refusal.</summary>
+    /// <summary><c>Ensure(budget.TryCharge(copy.Length));</c> may throw after a refusal, and so may <c>ThrowIfNull(reservation)</c>.</summary>
     public static IEnumerable<SyntaxNode> CallsThatGetResultOf(Count count) =>
         from call in count.Function.Control.Operations.OfType<IInvocationOperation>()
         from argument in call.Arguments
-        where argument.Value.Type?.SpecialType == SpecialType.System_Boolean
+        where
+            argument.Value.Type?.SpecialType == SpecialType.System_Boolean
+            || argument.Parameter?.HasAttribute("NotNullAttribute") == true
         where count.Function.Code.InputsOf(argument.Value).Exists(input => input.Syntax == count.Syntax)
         select call.Syntax;
 

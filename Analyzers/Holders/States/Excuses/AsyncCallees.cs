@@ -56,6 +56,10 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     public SyntaxNode? UnknownDelegateOf(Chain wait) =>
         passed.SourceOf(wait).IsGrowingOnly ? LocalWorkOf(wait)?.Find(IsDelegate)?.Syntax : null;
 
+    /// <summary><c>foreach (var row in Rows(block)) yield return row;</c>: the consumer gets these bytes, and answers for them.</summary>
+    public bool YieldsThem(Chain wait) =>
+        wait.Arrival.Step is { Node.Sink.Kind: SinkKind.Yield } step && solver.Yielded.Contains(step.Identity);
+
     /// <summary>Whether the bytes go to an <c>async</c> method that reads them no more once it has begun to wait.</summary>
     public bool IsDoneBeforeFirstAwait(Chain task) =>
         task.Captures.FirstOrDefault() is { } start
@@ -78,7 +82,7 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     /// <summary>The final calls of an <c>await</c>. Null if some are not known.</summary>
     private List<FlowCall>? WorkOf(Chain wait)
     {
-        if (wait.Arrival is not { Kind: HolderKind.Await, Step.Node.Sink: { } sink } || HasUnknownTask(sink))
+        if (wait.Arrival is not { Step.Node.Sink: { Kind: SinkKind.Await } sink } || HasUnknownTask(sink))
             return null;
         var parts = sink.AwaitedCalls.ConvertAll(call => FinalCallsOf(call, passed.SourceOf(wait)));
         return parts.Contains(null) ? null : [.. parts.SelectMany(part => part!)];

@@ -63,7 +63,8 @@ internal sealed class StoreDoubts(
             .Where(store => store.Arrival.Field is not null)
             .Select(removals.After)
             .OfType<SyntaxNode>()
-            .FirstOrDefault();
+            .FirstOrDefault()
+        ?? (chain.Arrival.Kind == HolderKind.Parameter ? removals.FromParameter(chain) : null);
 
     public bool MayBeRemovedDuringCount(Chain chain) => WithInnerStores(chain).Any(MayEndDuringCount);
 
