@@ -164,7 +164,7 @@ internal static class FindingBuilder
             null when verdict is { Kind: FindingKind.NotReleasedOnException, Origin: null } => SubjectKind.Counter,
             { Kind: ViolationKind.Resized } => SubjectKind.Resized,
             { Copy.IsBorrow: true } => SubjectKind.Borrow,
-            { Copy.IsPayload: true } => SubjectKind.Payload,
+            _ when verdict.Origin?.Source.Loan is Loan.Payload or Loan.Parsed => SubjectKind.Payload,
             _ when verdict.Origin?.Source is { HoldsOwner: true, IsRented: false } => SubjectKind.Copy,
             _ when verdict.Origin?.Source is { Portion: Portion.None } source
                     && IsRented(verdict.Example?.Copy.Layout ?? source.Layout) => SubjectKind.Buffer,

@@ -46,6 +46,9 @@ internal sealed class PathMatch(
             { IsLeftover: true } => StoresAt(finding.Location)
                 .Any(match => match.Store.Verdict is { IsOfEvictedEntry: true, State: not HolderState.Undecided }),
             { IsIdleCounter: true } => CountsBytesInFlight(finding.Location),
+
+            // The holder's warning answers the doubt.
+            { Kind: FindingKind.Undecided, SubjectKind: SubjectKind.Payload } => StoresOfCopy(finding).Exists(match => match.Store.Verdict.State == HolderState.Uncounted),
             { Kept.Location: var store } => StoresAt(store).ToList() is [_, ..] stores
                 && stores.TrueForAll(match => match.Store.Verdict.Basis == VerdictBasis.Container),
             _ => false,
@@ -55,6 +58,7 @@ internal sealed class PathMatch(
     public static bool MayRefute(Finding finding) =>
         finding
             is { Kind: FindingKind.PayloadCopied }
+                or { Kind: FindingKind.Undecided, SubjectKind: SubjectKind.Payload }
                 or { IsLeftover: true }
                 or { IsIdleCounter: true }
                 or { Kind: FindingKind.BorrowKept or FindingKind.HeldAcrossSuspension, Kept: not null };
