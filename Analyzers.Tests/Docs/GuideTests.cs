@@ -28,8 +28,9 @@ public sealed partial class GuideTests(InstalledTool tool)
         });
         probes.MapGet("/trace", () =>
         {
-            MemTrace.MemoryTrace.Default.Measure();
-            return MemTrace.MemoryTrace.Default.TotalBytes;
+            var root = app.Services.GetService<MemTrace.MemoryTrace>() ?? MemTrace.MemoryTrace.Default;
+            root.Measure();
+            return root.TotalBytes;
         });
         probes.MapGet("/trace/{node}", (string node) =>
         {
