@@ -27,7 +27,7 @@ public sealed partial class GuideTests
         Assert.Contains("succeeded: 2", await RunAsync(0, Test));
     }
 
-    /// <summary>The guide's advice for it needs the options of the page.</summary>
+    /// <summary>The guide's advice for it needs a host with a trace, which the page has added.</summary>
     private async Task RecountMemoryCacheAsync()
     {
         const string Build = "var app = builder.Build();";
@@ -44,6 +44,11 @@ public sealed partial class GuideTests
         Assert.Contains("AddTracedMemoryCache()", await RunAsync(2, Test));
 
         Write("Server/Program.cs", program.Replace("AddMemoryCache", "AddTracedMemoryCache"));
+        const string Tests = "Server.Tests/TileTests.cs";
+        Write(
+            Tests,
+            Read(Tests).Replace("MemoryTrace.Default", "((MemoryTrace)App.Services.GetService(typeof(MemoryTrace))!)")
+        );
         await RunAsync(0, Test);
     }
 

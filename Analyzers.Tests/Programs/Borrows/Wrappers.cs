@@ -334,9 +334,9 @@ namespace LocalFunctionLends.Correct
     }
 }
 
-namespace DelegateTypeLends.Faulty
+namespace DelegateTypeLends.Correct
 {
-    [LendsMemory] // MT3003
+    // annotation: LendsMemory ; DelegateTypeLends.Correct.PageReader.Invoke
     public delegate byte[] PageReader(int id);
 
     internal sealed class Viewer(PageReader read)

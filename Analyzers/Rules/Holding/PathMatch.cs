@@ -48,7 +48,8 @@ internal sealed class PathMatch(
             { IsIdleCounter: true } => CountsBytesInFlight(finding.Location),
 
             // The holder's warning answers the doubt.
-            { Kind: FindingKind.Undecided, SubjectKind: SubjectKind.Payload } => StoresOfCopy(finding).Exists(match => match.Store.Verdict.State == HolderState.Uncounted),
+            { Kind: FindingKind.Undecided, SubjectKind: SubjectKind.Payload } => StoresOfCopy(finding)
+                .Exists(match => match.Store.Verdict.State == HolderState.Uncounted),
             { Kept.Location: var store } => StoresAt(store).ToList() is [_, ..] stores
                 && stores.TrueForAll(match => match.Store.Verdict.Basis == VerdictBasis.Container),
             _ => false,

@@ -46,12 +46,12 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
         foreach (var verdict in group.Verdicts.Where(one => files.Contains(((SourceSite)one.Verdict.Site).Tree)))
         {
             var finding = GroupFindings.FindingOf(verdict, group);
-            if (!analysis.IsRefuted(finding))
+            if (IsLeftToHolder(finding))
+                _leftToHolders.UnionWith(subjects.Of(verdict));
+            else if (!analysis.IsRefuted(finding))
                 _findings.AddRange(
                     subjects.Of(verdict).Select(subject => (subject, AnalyzerRules.DiagnosticOf(finding)))
                 );
-            else if (finding.Kind == FindingKind.PayloadCopied)
-                _leftToHolders.UnionWith(subjects.Of(verdict));
         }
     }
 
@@ -78,6 +78,9 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
             return new(site, subject, [.. bySkipReason[null]], gap);
         }
     }
+
+    private bool IsLeftToHolder(Finding finding) =>
+        finding.SubjectKind == SubjectKind.Payload && analysis.IsRefuted(finding);
 
     /// <summary>A place, and the fields that its copies may reach.</summary>
     private static List<Site> HoldersOf(Site place, ILookup<Site, Site> fields)
@@ -132,7 +135,11 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
                 .Where(verdict => verdict.Kind == FindingKind.PayloadCopied);
             foreach (var verdict in check.Outcome.Verdicts.Concat(ofBorrowers))
             {
-                if (verdict.Origin is { } origin && verdict.InOwnCode(check.Method) is null)
+                if (verdict.Origin is not { } origin || verdict.InOwnCode(check.Method) is not null)
+                    continue;
+                if (IsLeftToHolder(GroupFindings.FindingOf(new(verdict, check), group)))
+                    _leftToHolders.Add(origin.Site);
+                else
                     _unshown.TryAdd(
                         origin.Site,
                         verdict.Doubt?.Reason ?? "it may have a fault that depends on a caller in another type"
