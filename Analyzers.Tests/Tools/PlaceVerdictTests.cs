@@ -27,20 +27,6 @@ public sealed class PlaceVerdictTests
     public void Place_HasTheVerdictOfItsCopy(string members, string verdicts) =>
         Assert.Equal(verdicts, VerdictsOf(CoverageOf(Class(members)).Copies));
 
-    [Fact]
-    public void DoubtAboutPayloadThatAnotherTypeCopies_CountsForThatPlace()
-    {
-        const string Source = """
-            sealed class Table { public void Apply(ReadOnlySpan<byte> data) => AppContext.SetData("last", data.ToArray()); }
-            public sealed class Applier(EntryCache cache)
-            {
-                public void Apply(long index) { if (cache.TryGetEntry(index, out var entry)) new Table().Apply(entry.Data.Span); }
-            }
-            """;
-
-        Assert.Equal("Undecided", VerdictsOf(CoverageOf(Source).Copies));
-    }
-
     [Theory]
     [InlineData("", "trace.Report(cache.Take()); Missing();", "a member that does not compile")]
     [InlineData("", "trace.Report(cache.Take(\"wrong argument\"));", "a member that does not compile")]

@@ -174,6 +174,20 @@ public sealed class TextReportTests
     }
 
     [Fact]
+    public async Task Counts_a_doubt_about_payload_that_another_type_copies_once()
+    {
+        var result = await SolutionAsync(
+            """
+            public interface IShelf { [LendsMemory] ReadOnlyMemory<byte> Get(); }
+            sealed class Table { public void Apply(ReadOnlySpan<byte> data) => AppContext.SetData("last", data.ToArray()); }
+            public sealed class Applier(IShelf shelf) { public void Apply() => new Table().Apply(shelf.Get().Span); }
+            """
+        );
+
+        Assert.Matches("Total +0 +0 +1\n", Print(result));
+    }
+
+    [Fact]
     public async Task Counts_a_holder_that_only_the_whole_solution_shows()
     {
         var core = CacheSources.Load(
