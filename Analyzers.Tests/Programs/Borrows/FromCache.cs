@@ -340,3 +340,34 @@ namespace CallerPassesAPlaceForTheResult.Faulty
         public void Fill(long id, Span<ReadOnlyMemory<byte>> results) => results[0] = blocks.Get(id); // MT1010
     }
 }
+
+// The arms are swapped, so only a block that was refused is kept.
+namespace RefusalChoosesWhatIsKept.Faulty
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Table(IBlocks blocks, MemoryTrace trace) : IDisposable
+    {
+        private byte[]? _block; // MT1010
+        private MemoryReservation? _room;
+
+        public void Move(long id)
+        {
+            _room?.Dispose();
+            byte[] block = blocks.Get(id);
+            _block = trace.TryReserve(block.Length, out _room) ? null : block;
+        }
+
+        public int At(int index) => _block?[index] ?? 0;
+
+        public void Dispose()
+        {
+            _block = null;
+            _room?.Dispose();
+        }
+    }
+}
