@@ -338,6 +338,8 @@ namespace CallerPassesAPlaceForTheResult.Faulty
         public void Serve(long id, TaskCompletionSource<byte[]> reply) => reply.TrySetResult(blocks.Get(id)); // MT1010
 
         public void Fill(long id, Span<ReadOnlyMemory<byte>> results) => results[0] = blocks.Get(id); // MT1010
+
+        public void Put(long id, System.Runtime.CompilerServices.StrongBox<byte[]> box) => box.Value = blocks.Get(id); // MT1010
     }
 }
 
