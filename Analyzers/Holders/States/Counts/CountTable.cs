@@ -23,14 +23,15 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         .Counts.Keys.Union(solver.Counts.Count > 0 ? solver.Calls.Keys : Enumerable.Empty<Identity>())
         .Where(bytes => bytes.Scope is HolderScope)
         .ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
-    private readonly HashSet<SyntaxNode> _explained =
-    [
-        .. solver.Counts.Values.SelectMany(steps => steps).Select(step => step.Node.Sink!.Syntax),
-        .. solver.Calls.Values.SelectMany(calls => calls).Select(use => use.Call.Syntax),
-    ];
 
     public bool HasReleases { get; } =
         solver.Counts.Values.SelectMany(steps => steps).Any(step => KindOf(step) == CountKind.Release);
+
+    private HashSet<SyntaxNode> Explained =>
+        field ??= [
+            .. solver.Counts.Values.SelectMany(steps => steps).Select(step => step.Node.Sink!.Syntax),
+            .. solver.Calls.Values.SelectMany(calls => calls).Select(use => use.Call.Syntax),
+        ];
 
     /// <summary>The counts of the bytes on a chain, and of the bytes that they were copied from.</summary>
     public List<Count> Along(Chain chain) => _along.GetOrCompute(chain, Collect);
@@ -97,7 +98,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
                 );
             return direct
                 .Concat(inHelpers.Select(call => call.Syntax))
-                .FirstOrDefault(addition => !_explained.Contains(addition));
+                .FirstOrDefault(addition => !Explained.Contains(addition));
         });
 
     /// <summary>An addition in the code that the collection in a field calls for its elements.</summary>
@@ -154,7 +155,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         return terms.Any(term =>
                 !term.Shape.IsBuffer
                 && term.In.TrueForAll(edge => edge.Kind == EdgeKind.Write)
-                && !(term.ResultOf is var (call, _) && _explained.Contains(call.Syntax))
+                && !(term.ResultOf is var (call, _) && Explained.Contains(call.Syntax))
             )
             || buffers
                 .SelectMany(buffer => buffer.Origins())
