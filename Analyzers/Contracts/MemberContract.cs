@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
+using Microsoft.CodeAnalysis;
 using System.Linq;
 
 namespace MemTrace.Analyzers.Contracts;
@@ -60,6 +62,12 @@ internal sealed record MemberContract(
 
     /// <summary>The call releases its receiver, or an argument.</summary>
     public bool Releases => ReleasesReceiver || Parameters.Any(static parameter => parameter.Releases);
+
+    /// <summary>A member that takes a number and returns an object which is reported already has reserved that many bytes.</summary>
+    public bool ReturnsReservation(IMethodSymbol method) =>
+        TakesNumber(method) && Parameters.Select(static parameter => parameter.Tracks).Append(Tracks).Any(static tracks => tracks?.Portion == MemoryPortion.None);
+
+    public static bool TakesNumber(IMethodSymbol method) => method.Parameters is [var amount, ..] && NumericTypes.IsNumeric(amount.Type);
 
     public ParameterContract Parameter(int ordinal) =>
         ordinal >= 0 && ordinal < Parameters.Length ? Parameters[ordinal] : ParameterContract.None;

@@ -113,7 +113,7 @@ internal sealed class MemoryContracts
             .Select(static target => target.Member is IMethodSymbol { MethodKind: MethodKind.DelegateInvoke } ? target.Member.ContainingType : target.Member)
             .ToImmutableArray();
         var inReferences = ReferenceMarks.Find(compilation, cancellationToken);
-        var source = IsVocabularyVisible(compilation) ? SourceMarks.Find(compilation, cancellationToken) : SourceMarks.None;
+        var source = ReferenceMarks.HasAttributes(compilation.GlobalNamespace) ? SourceMarks.Find(compilation, cancellationToken) : SourceMarks.None;
         if (annotated.IsEmpty && inReferences.IsEmpty && source.Sites.IsEmpty)
             return null;
 
@@ -229,8 +229,4 @@ internal sealed class MemoryContracts
     private static ISymbol PropertyOrSelf(ISymbol member) => (member as IMethodSymbol)?.AssociatedSymbol ?? member;
 
     private static bool IsArrayPool(ITypeSymbol? type) => type is not null && type.SelfAndBases().Any(static part => part.MetadataName == "ArrayPool`1" && IsSystem(part));
-
-    private static bool IsVocabularyVisible(Compilation compilation) => compilation.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace)
-        .OfType<INamespaceSymbol>()
-        .Any(static space => MemoryAttributeNames.Short.Any(name => !space.GetTypeMembers(name + MemoryAttributeNames.Suffix).IsEmpty));
 }

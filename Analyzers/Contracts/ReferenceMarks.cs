@@ -48,7 +48,7 @@ internal static class ReferenceMarks
         var declaringHere = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var assembly in references)
         {
-            if (Declares(assembly))
+            if (HasAttributes(assembly.GlobalNamespace))
             {
                 declaring.Add(assembly.Identity.Name);
                 declaringHere.Add(assembly);
@@ -59,7 +59,7 @@ internal static class ReferenceMarks
             || assembly.Modules.Any(module => module.ReferencedAssemblies.Any(identity => declaring.Contains(identity.Name))));
     }
 
-    private static bool Declares(IAssemblySymbol assembly) => assembly.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace)
+    public static bool HasAttributes(INamespaceSymbol global) => global.GetMembers(MemoryAttributeNames.Namespace)
         .OfType<INamespaceSymbol>()
         .Any(static space => MemoryAttributeNames.Short.Any(name => !space.GetTypeMembers(name + MemoryAttributeNames.Suffix).IsEmpty));
 

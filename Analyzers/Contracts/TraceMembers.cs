@@ -16,12 +16,12 @@ internal static class TraceMembers
             ? trace
             : null;
 
-    public static bool IsTrace(ITypeSymbol? type) =>
-        type
-            is {
-                Name: Type,
-                ContainingSymbol: { Name: MemoryAttributeNames.Namespace, ContainingNamespace.IsGlobalNamespace: true }
-            };
+    public static bool IsTrace(ITypeSymbol? type) => IsRuntimeType(type, Type);
+
+    public static bool IsRuntimeType(ITypeSymbol? type, string name) =>
+        type?.Name == name
+        && type.ContainingSymbol
+            is { Name: MemoryAttributeNames.Namespace, ContainingNamespace.IsGlobalNamespace: true };
 
     public static bool IsGauge(IMethodSymbol method) => method.Name == Gauge && IsTrace(method.ContainingType);
 

@@ -22,8 +22,8 @@ internal sealed record RuntimeCalls(string? Report, string Dispose)
         var type = TypeOf(verdict.Example?.Copy.Layout ?? verdict.Origin?.Source.Layout);
         var isEntry =
             finding is { SubjectKind: SubjectKind.Borrow, Origin: "EntryCache.TryGetEntry" }
-            && IsRuntimeType(type, EntryType);
-        if (verdict.Doubt is not null || !(isEntry || IsRuntimeType(type, CopyType)))
+            && TraceMembers.IsRuntimeType(type, EntryType);
+        if (verdict.Doubt is not null || !(isEntry || TraceMembers.IsRuntimeType(type, CopyType)))
             return null;
 
         var (model, position) = (context.ModelOf(finding.Location.SourceTree!), finding.Location.SourceSpan.Start);
@@ -32,7 +32,7 @@ internal sealed record RuntimeCalls(string? Report, string Dispose)
             .Where(variable => TraceMembers.IsTrace(TypeOf(variable)) && IsUsable(variable, user, position))
             .ToList();
         var copy = variables.FirstOrDefault(variable =>
-            variable.Name == finding.Subject && IsRuntimeType(TypeOf(variable), CopyType)
+            variable.Name == finding.Subject && TraceMembers.IsRuntimeType(TypeOf(variable), CopyType)
         );
         var report =
             traces is not [var trace] ? $"{TraceMembers.Type}.Report"
@@ -69,9 +69,4 @@ internal sealed record RuntimeCalls(string? Report, string Dispose)
 
     private static ITypeSymbol? TypeOf(ISymbol variable) =>
         variable is ILocalSymbol or IParameterSymbol or IFieldSymbol or IPropertySymbol ? variable.HeldType() : null;
-
-    private static bool IsRuntimeType(ITypeSymbol? type, string name) =>
-        type?.Name == name
-        && type.ContainingSymbol
-            is { Name: MemoryAttributeNames.Namespace, ContainingNamespace.IsGlobalNamespace: true };
 }

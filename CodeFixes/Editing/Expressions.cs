@@ -69,7 +69,7 @@ internal static class Expressions
         && fault.SymbolOf(code) is ILocalSymbol local
         && fault.NodeAt(local.Locations[0]) is VariableDeclaratorSyntax { Initializer.Value: var value }
         && value.Span.End <= code.SpanStart
-        && !UsesOf(fault, local).Any(IsWritten)
+        && !UsesOf(fault, local).Any(Assignments.MayBeWritten)
             ? value
             : null;
 
@@ -99,17 +99,6 @@ internal static class Expressions
                     ? access
                     : (ExpressionSyntax)name
             );
-
-    public static bool IsWritten(ExpressionSyntax use) =>
-        use.Parent switch
-        {
-            MemberAccessExpressionSyntax access => access.Name == use && IsWritten(access),
-            AssignmentExpressionSyntax assignment => assignment.Left == use,
-            ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsWritten(tuple),
-            ArgumentSyntax argument => argument.RefKindKeyword.RawKind != 0,
-            PrefixUnaryExpressionSyntax or PostfixUnaryExpressionSyntax => Effects.HasEffect(use.Parent),
-            _ => use.Parent is RefExpressionSyntax,
-        };
 
     /// <summary>Whether a symbol belongs to one call. A parameter of a primary constructor belongs to its object.</summary>
     public static bool IsVariable(Fault fault, ISymbol symbol) =>

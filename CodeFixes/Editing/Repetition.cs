@@ -85,7 +85,7 @@ internal static class Repetition
         || Expressions
             .UsesOf(fault, variable)
             .Select(OutermostMemberOf)
-            .Where(Expressions.IsWritten)
+            .Where(Assignments.MayBeWritten)
             .Any(write => between.Contains(write) || Bodies.Around(write) != Bodies.Around(between));
 
     /// <summary>The <c>position.Offset</c> around <c>position</c>.</summary>

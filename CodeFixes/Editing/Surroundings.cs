@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Copies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -116,7 +117,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         var runsOwnCode = OwnCode.MayRunIn(fault, operation);
         return Effects.CanRunBefore(operation, code, fault.Source.Model)
             && !earlier.OfType<SpreadElementSyntax>().Any()
-            && !earlier.OfType<ExpressionSyntax>().Where(read => !Expressions.IsWritten(read)).Any(MaySeeChange);
+            && !earlier.OfType<ExpressionSyntax>().Where(read => !Assignments.MayBeWritten(read)).Any(MaySeeChange);
 
         bool MaySeeChange(ExpressionSyntax read) =>
             fault.SymbolOf(read) switch

@@ -39,8 +39,10 @@ internal sealed class NumberSlots(SemanticModel model, CancellationToken cancell
                 all.Parent!,
                 all.Variables.IndexOf(name)
             ),
-            ExpressionSyntax { Parent: ArgumentSyntax } target when Expressions.IsWritten(target) => SourceOf(target),
-            ExpressionSyntax value when !Expressions.IsWritten(value) => SlotOf(OperationOf(value)),
+            ExpressionSyntax { Parent: ArgumentSyntax } target when Assignments.MayBeWritten(target) => SourceOf(
+                target
+            ),
+            ExpressionSyntax value when !Assignments.MayBeWritten(value) => SlotOf(OperationOf(value)),
             _ => null,
         };
 
@@ -49,7 +51,7 @@ internal sealed class NumberSlots(SemanticModel model, CancellationToken cancell
     {
         if (code is not ExpressionSyntax value)
             return DeclaredBy(code);
-        if (Expressions.IsWritten(value))
+        if (Assignments.MayBeWritten(value))
             return value.Parent is ArgumentSyntax ? SlotOf(OperationOf(value)) : null;
         if (NumberUpdate.With(value) is { } update)
             return SlotOf(OperationOf(update.Target));

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
-namespace MemTrace.Analyzers.Common.Syntax;
+namespace MemTrace.Analyzers.Common;
 
 /// <summary>Finds the variables that code may assign, without binding it.</summary>
 internal static class Assignments
@@ -25,9 +25,10 @@ internal static class Assignments
                 (ExpressionSyntax)use.Parent
             ),
             AssignmentExpressionSyntax assignment => assignment.Left == use,
-            ArgumentSyntax argument => argument.Parent is TupleExpressionSyntax
-                || !argument.RefKindKeyword.IsKind(SyntaxKind.None),
-            PrefixUnaryExpressionSyntax unary => !unary.IsKind(SyntaxKind.LogicalNotExpression),
-            var other => other is PostfixUnaryExpressionSyntax or RefExpressionSyntax,
+            ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => MayBeWritten(tuple),
+            ArgumentSyntax argument => !argument.RefKindKeyword.IsKind(SyntaxKind.None),
+            PrefixUnaryExpressionSyntax unary => unary.OperatorToken.Text is "++" or "--" or "&",
+            PostfixUnaryExpressionSyntax unary => unary.OperatorToken.Text != "!" || MayBeWritten(unary),
+            var other => other is RefExpressionSyntax,
         };
 }

@@ -48,19 +48,11 @@ internal static class Locals
     private static ILookup<string, VariableDeclaratorSyntax> DeclaredIn(SyntaxNode scope) => scope.ChildNodes().Select(static child => (child as GlobalStatementSyntax)?.Statement ?? child)
         .OfType<LocalDeclarationStatementSyntax>().SelectMany(static declared => declared.Declaration.Variables).ToLookup(static local => local.Identifier.ValueText);
 
-    private static ExpressionSyntax? ValueOf(VariableDeclaratorSyntax local) => (local.Initializer?.Value, NamesIn(ScopeOf(local), local.Identifier.ValueText).Where(IsWritten).Take(2).ToArray()) switch
+    private static ExpressionSyntax? ValueOf(VariableDeclaratorSyntax local) => (local.Initializer?.Value, NamesIn(ScopeOf(local), local.Identifier.ValueText).Where(Assignments.MayBeWritten).Take(2).ToArray()) switch
     {
         (not (null or RefExpressionSyntax) and var first, []) => first,
         (null, [{ Parent: AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Parent: ExpressionStatementSyntax set, Right: var only } }]) when set.Parent == local.Parent!.Parent!.Parent => only,
         _ => null,
-    };
-
-    private static bool IsWritten(ExpressionSyntax target) => target.Parent switch
-    {
-        AssignmentExpressionSyntax assignment => assignment.Left == target,
-        ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsWritten(tuple),
-        ArgumentSyntax argument => !argument.RefKindKeyword.IsKind(SyntaxKind.None),
-        var step => step?.Kind() is SyntaxKind.PreIncrementExpression or SyntaxKind.PostIncrementExpression or SyntaxKind.PreDecrementExpression or SyntaxKind.PostDecrementExpression,
     };
 
     private static bool IsOfMember(IdentifierNameSyntax name) => name.Parent is MemberBindingExpressionSyntax or NameColonSyntax || (name.Parent is MemberAccessExpressionSyntax access && access.Name == name);

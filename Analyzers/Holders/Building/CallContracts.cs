@@ -55,17 +55,8 @@ internal static class CallContracts
     public static IEnumerable<int> SourcePorts(this SourceProject project, IMethodSymbol method) =>
         Enumerable.Range(0, method.Parameters.Length + 1).Where(port => project.IsSource(method, port));
 
-    /// <summary>A member that takes a number and returns an object which is reported already has reserved that many bytes.</summary>
-    public static bool Reserves(this MemberContract contract, IMethodSymbol method)
-    {
-        if (method.Parameters is not [var amount, ..] || !NumericTypes.IsNumeric(amount.Type))
-            return false;
-        var returnsReported = contract
-            .Parameters.Select(parameter => parameter.Tracks)
-            .Append(contract.Tracks)
-            .Any(tracks => tracks?.Portion == MemoryPortion.None);
-        return returnsReported || method.HasTag("reserves");
-    }
+    public static bool Reserves(this MemberContract contract, IMethodSymbol method) =>
+        contract.ReturnsReservation(method) || (MemberContract.TakesNumber(method) && method.HasTag("reserves"));
 
     /// <summary>Whether a library member neither stores the argument nor writes payload to it.</summary>
     public static bool IsAuxiliary(this IParameterSymbol parameter) =>

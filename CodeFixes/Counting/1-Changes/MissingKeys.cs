@@ -19,7 +19,8 @@ internal static class MissingKeys
         if (branch.Parent is not IfStatementSyntax test || fault.SymbolOf(name) is not { } key)
             return false;
         var uses = Expressions.UsesOf(fault, assignment.Store).Where(test.Contains).ToList();
-        var keepsKey = Expressions.IsVariable(fault, key) && !Expressions.UsesOf(fault, key).Any(Expressions.IsWritten);
+        var keepsKey =
+            Expressions.IsVariable(fault, key) && !Expressions.UsesOf(fault, key).Any(Assignments.MayBeWritten);
         // Another member of the class could add the key in between.
         return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !OwnCode.MayRunIn(fault, branch);
 

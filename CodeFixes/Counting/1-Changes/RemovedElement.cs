@@ -119,7 +119,7 @@ internal sealed class RemovedElement
     private IEnumerable<SyntaxNode> OutputsOf(InvocationExpressionSyntax call) =>
         call
             .ArgumentList.Arguments.Select(argument => argument.Expression)
-            .Where(Expressions.IsWritten)
+            .Where(Assignments.MayBeWritten)
             .Concat(CopyScope.LocalCollectionOf(_fault, call) is null ? [] : call.Expression.ChildNodes());
 
     private ISymbol? VariableOf(SyntaxNode code)
@@ -144,7 +144,7 @@ internal sealed class RemovedElement
             );
 
     private static bool IsOverwritten(ExpressionSyntax use) =>
-        Expressions.IsWritten(use) && use.Parent is not ArgumentSyntax { RefKindKeyword.Text: "ref" or "in" };
+        Assignments.MayBeWritten(use) && use.Parent is not ArgumentSyntax { RefKindKeyword.Text: "ref" or "in" };
 
     private bool IsInUncountedTask(ExpressionSyntax use) =>
         TaskWith(use) is not null

@@ -48,7 +48,7 @@ internal static class StoreUses
             || changes.Exists(change => change.Receiver.Contains(use) || IsSavedBefore(use, change));
 
         bool KeepsEachSize(ExpressionSyntax use) =>
-            (isCollection ? OnlyReads(fault, use) : !Expressions.IsWritten(use))
+            (isCollection ? OnlyReads(fault, use) : !Assignments.MayBeWritten(use))
             && (!canResize || LocalUses.IsTransient(fault, use));
     }
 
@@ -79,7 +79,7 @@ internal static class StoreUses
     public static CollectionOperation? OperationAt(ExpressionSyntax use, ISymbol member) =>
         (
             member is IPropertySymbol property
-                ? (Expressions.IsWritten(use) ? property.SetMethod : null) ?? property.GetMethod
+                ? (Assignments.MayBeWritten(use) ? property.SetMethod : null) ?? property.GetMethod
                 : member as IMethodSymbol
         )?.KnownOperation();
 
@@ -87,7 +87,7 @@ internal static class StoreUses
     private static bool IsSavedBefore(ExpressionSyntax use, CollectionChange change) =>
         change is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax swap }
         && use.Parent is EqualsValueClauseSyntax or AssignmentExpressionSyntax
-        && !Expressions.IsWritten(use)
+        && !Assignments.MayBeWritten(use)
         && use.FirstAncestorOrSelf<StatementSyntax>() is { } statement
         && EarlyRelease.Following(statement).FirstOrDefault() == swap.Parent;
 
@@ -108,7 +108,7 @@ internal static class StoreUses
                         ? operation.Effect == CollectionEffect.Read
                         : member.IsLibrary() && IsPureOutsideTable(member)
                 ),
-            ElementAccessExpressionSyntax element => !Expressions.IsWritten(element),
+            ElementAccessExpressionSyntax element => !Assignments.MayBeWritten(element),
             CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
             _ => model.GetTypeInfo(use).ConvertedType is { } type
                 && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),

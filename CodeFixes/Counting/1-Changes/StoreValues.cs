@@ -22,7 +22,7 @@ internal static class StoreValues
                 ?? [],
             .. Expressions
                 .UsesOf(fault, store)
-                .Where(Expressions.IsWritten)
+                .Where(Assignments.MayBeWritten)
                 .Select(use => (use.Parent as AssignmentExpressionSyntax)?.Right)
                 .OfType<ExpressionSyntax>(),
         ];

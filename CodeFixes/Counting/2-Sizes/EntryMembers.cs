@@ -117,7 +117,7 @@ internal static class EntryMembers
         && Expressions
             .UsesOf(fault, stored)
             .Select(use => use.Parent as MemberBindingExpressionSyntax ?? use)
-            .Where(Expressions.IsWritten)
+            .Where(Assignments.MayBeWritten)
             .All(use =>
                 use is IdentifierNameSyntax
                 && (

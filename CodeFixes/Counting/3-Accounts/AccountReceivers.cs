@@ -40,7 +40,7 @@ internal static class AccountReceivers
         return (writer is null || writer.DeclaredAccessibility == Accessibility.Private)
             && Expressions
                 .UsesOf(fault, member)
-                .Where(Expressions.IsWritten)
+                .Where(Assignments.MayBeWritten)
                 .All(write => OpensConstructor(fault, write));
     }
 

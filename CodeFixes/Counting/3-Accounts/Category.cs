@@ -131,7 +131,7 @@ internal sealed class Category
         {
             INamespaceOrTypeSymbol or IFieldSymbol { IsReadOnly: true } => true,
             IParameterSymbol captured => !Expressions.IsVariable(fault, captured)
-                && !Expressions.UsesOf(fault, captured).Any(Expressions.IsWritten),
+                && !Expressions.UsesOf(fault, captured).Any(Assignments.MayBeWritten),
             IPropertySymbol property => property
                 .ContainingType.GetMembers()
                 .OfType<IFieldSymbol>()

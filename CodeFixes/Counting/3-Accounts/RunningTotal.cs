@@ -20,7 +20,7 @@ internal static class RunningTotal
 
         var increases = Expressions
             .UsesOf(fault, total!)
-            .Where(Expressions.IsWritten)
+            .Where(Assignments.MayBeWritten)
             .Where(write => !IsDecrease(write))
             .ToList();
         return increases.Count > 0 && increases.TrueForAll(IsForOtherField);

@@ -217,7 +217,8 @@ internal sealed class ChangeUpdates(
         var runsOtherCode =
             change.Node is AwaitExpressionSyntax
             || change.Operands.Exists(other =>
-                other.SpanStart >= code.Span.End && (Expressions.IsWritten(other) || !Repetition.IsSafe(fault, other))
+                other.SpanStart >= code.Span.End
+                && (Assignments.MayBeWritten(other) || !Repetition.IsSafe(fault, other))
             );
         return runsOtherCode && Repetition.MayChange(fault, code, change.Node);
     }

@@ -187,7 +187,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
                 .OfType<IdentifierNameSyntax>()
                 .Any(name =>
                     name.Identifier.ValueText == pairing.Account.Name.Text
-                    && Expressions.IsWritten(name)
+                    && Assignments.MayBeWritten(name)
                     && !fault.Updates.Exists(update => update.Node.Contains(name))
                 )
         );

@@ -93,7 +93,7 @@ internal static class CopyScope
             use != fault.Acquisition
             && IsOutside(use)
             && use is ExpressionSyntax name
-            && !Expressions.IsWritten(name)
+            && !Assignments.MayBeWritten(name)
             && fault.SymbolOf(name) is { Kind: SymbolKind.Local or SymbolKind.Parameter } variable
             && scope.Exists(statement => order.Leads(statement, use, order.AssignmentsOf(variable).Where(IsOutside)));
 

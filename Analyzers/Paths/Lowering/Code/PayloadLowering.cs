@@ -129,18 +129,9 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     }
 
     /// <summary>A trace that takes a number, and gives out something that is reported already, has reserved that many bytes.</summary>
-    public static bool IsReservation(IMethodSymbol method, LoweringContext context)
-    {
-        var contract = context.Contracts.For(method);
-        var isReported = contract
-            .Parameters.Select(parameter => parameter.Tracks)
-            .Append(contract.Tracks)
-            .Any(tracks => tracks?.Portion == MemoryPortion.None);
-        return isReported
-            && method.Parameters is [var amount, ..]
-            && NumericTypes.IsNumeric(amount.Type)
-            && context.TypeOf(method.ContainingType).Has(TypeTraits.Trace);
-    }
+    public static bool IsReservation(IMethodSymbol method, LoweringContext context) =>
+        context.Contracts.For(method).ReturnsReservation(method)
+        && context.TypeOf(method.ContainingType).Has(TypeTraits.Trace);
 
     /// <summary>A copy in a destination is not the destination itself, so it has a type of its own.</summary>
     private Acquisition Source(Loan loan)
