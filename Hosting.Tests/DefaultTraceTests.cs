@@ -74,4 +74,22 @@ public sealed class DefaultTraceTests : HostTest
         Root.Measure();
         Assert.InRange(Root.TotalBytes, 3_000_000, 3_002_000);
     }
+
+    [Fact]
+    public async Task RecountOnTheDefaultTrace_KnowsWhatTheHostCountsByItself_AndNothingMore()
+    {
+        List<byte[]> watched = [new byte[50_000]];
+        Queue<byte[]> leaked = [];
+        Builder.Services.AddTracedMemoryCache();
+        await StartAsync();
+        using IDisposable watch = Root.Watch(watched, list => list);
+        App.Services.GetRequiredService<IMemoryCache>().Set(new string('k', 10_000), new byte[100_000]);
+
+        MemoryTrace.Default.Recount(App.Services, watched, leaked).ThrowIfUncounted();
+
+        leaked.Enqueue(new byte[20_000]);
+        MemoryRecount recount = MemoryTrace.Default.Recount(App.Services, watched, leaked);
+        string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message;
+        Assert.StartsWith("20,000 bytes are not counted.", message);
+    }
 }

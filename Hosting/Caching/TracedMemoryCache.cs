@@ -58,7 +58,10 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
     public ReadValues ReadValues => _charger.ReadValues;
 
     public IEnumerable<object> CountedValues =>
-        Ledger.ListEntries().Select(traced => traced.Entry?.Value).OfType<object>();
+        Ledger
+            .ListEntries()
+            .SelectMany(traced => traced.Entry is { } entry ? [entry.Key, entry.Value] : Array.Empty<object?>())
+            .OfType<object>();
 
     public bool IsDisposed { get; private set; }
 

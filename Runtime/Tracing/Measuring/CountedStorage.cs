@@ -4,18 +4,18 @@ namespace MemTrace;
 internal static class CountedStorage
 {
     /// <summary>Objects that lead to all of it. Each enumeration asks the registered caches again, so it keeps no value alive.</summary>
-    public static IEnumerable<object> Of(MemoryTrace root)
-    {
-        TreeState tree = root.EnsureTree();
-        return CollectLedgers(root, [])
-            .Concat(
-                tree.Caches.AtOrBelow(root)
-                    .Select(cache => cache.Key)
-                    .OfType<IEvictable>()
-                    .SelectMany(cache => cache.CountedValues)
-            )
-            .Concat(tree.Mirror?.Source is { } source ? Of(source) : []);
-    }
+    public static IEnumerable<object> Of(MemoryTrace root) =>
+        CollectLedgers(root, [])
+            .Concat(InCachesOf(root))
+            .Concat(root.EnsureTree().Mirror?.Source is { } source ? Of(source) : []);
+
+    /// <summary>The part that is in registered caches.</summary>
+    public static IEnumerable<object> InCachesOf(MemoryTrace root) =>
+        root.EnsureTree()
+            .Caches.AtOrBelow(root)
+            .Select(cache => cache.Key)
+            .OfType<IEvictable>()
+            .SelectMany(cache => cache.CountedValues);
 
     // A ledger leads to all that it counts: the cache's entries, and the copies that are reported.
     private static List<object> CollectLedgers(MemoryTrace node, List<object> ledgers)

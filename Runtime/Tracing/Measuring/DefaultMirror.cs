@@ -27,6 +27,9 @@ internal sealed class DefaultMirror : IDisposable
     /// <summary>Whether some tree includes the default trace.</summary>
     public static bool IsInUse => s_all.Any();
 
+    /// <summary>The roots of those trees.</summary>
+    public static IEnumerable<MemoryTrace> Roots => s_all.Select(one => one.Key._root);
+
     /// <summary>Null until the default trace exists.</summary>
     public MemoryTrace? Source => _source;
 

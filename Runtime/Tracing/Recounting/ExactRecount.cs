@@ -23,9 +23,11 @@ internal sealed record ExactRecount(
         HashSet<IRegistration> ofDefault = FindReachedOfDefault(samplers, walker, roots, resolved);
         var gauges = new RecountedGauges(samplers?.Gauges.Below(node).Where(Counts) ?? [], walker);
         HashSet<object> gauged = gauges.CollectFieldBuffers();
+        HashSet<object> watched = samplers?.Watches.FindBuffers(Counts) ?? [];
+        watched.UnionWith(FindBuffersOfHosts(node, walker));
         var walk = new RootWalk(walker, resolved)
         {
-            Covered = new(samplers?.Watches.FindBuffers(Counts) ?? [], FindBuffersOfDefault(node), gauged),
+            Covered = new(watched, FindBuffersOfDefault(node), gauged),
             Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
             TakesCensus = takesCensus,
         };
@@ -66,6 +68,21 @@ internal sealed record ExactRecount(
         walk.Run();
         walk.Reached.UnionWith(roots);
         return [.. mirrored.Where(one => walk.Reached.Contains(one.Owner)).Select(one => one.Registration)];
+    }
+
+    // A test recounts on the default trace, whether or not its host has a root of its own. These counts cover only their own
+    // buffers, so the hosts of other tests hide nothing.
+    private static IEnumerable<object> FindBuffersOfHosts(MemoryTrace node, HeapWalker walker) =>
+        MemoryTrace.IsDefaultCreated && node == MemoryTrace.Default
+            ? DefaultMirror.Roots.SelectMany(host => FindBuffersOfHost(host, walker))
+            : [];
+
+    private static IEnumerable<object> FindBuffersOfHost(MemoryTrace host, HeapWalker walker)
+    {
+        HashSet<object> cached = new(ReferenceEqualityComparer.Instance);
+        var values = new WatchedField(Owner: null, CountedStorage.InCachesOf(host).ToArray(), WatchKind.Holder);
+        new FieldWalk(walker, new OwnerTable()) { Buffers = cached }.Run([values], counted: []);
+        return cached.Concat(host.EnsureTree().Samplers?.Watches.FindBuffers(static one => !one.IsMirrored) ?? []);
     }
 
     // A fix watches a field there if it sees no trace.
