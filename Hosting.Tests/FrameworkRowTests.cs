@@ -12,6 +12,18 @@ public sealed class FrameworkRowTests : HostTest
     private const int Size = 4_000_000;
 
     [Fact]
+    public async Task SamplesOfThePage_AreNoGrowth()
+    {
+        await StartAsync();
+        MemoryHistory history = Get<MemoryHistory>();
+
+        MemoryGrowth growth = Root.MeasureGrowth(history.Record, App.Services);
+
+        Assert.InRange(history.ToArray().Length, 128, int.MaxValue);
+        Assert.Empty(growth.Holders);
+    }
+
+    [Fact]
     public async Task LargeServicesAndCollections_AreNamedByTheirOutermostClass_AndHaveNoBuffers()
     {
         Builder.Services.AddMemoryCache().AddOutputCache();

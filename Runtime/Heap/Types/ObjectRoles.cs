@@ -12,6 +12,9 @@ namespace MemTrace;
 /// <summary>The one table of where walks stop, and of what a recount leaves for later.</summary>
 internal static class ObjectRoles
 {
+    // It gets a sample each second, which would look like a leak in any work that takes a few seconds.
+    private const string HistoryOfPage = "MemTrace.Hosting.MemoryHistory";
+
     // A generic definition fits all its instances. The first role that fits, other than Plain, is the type's.
     private static readonly Row[] s_rows =
     [
@@ -63,6 +66,8 @@ internal static class ObjectRoles
     {
         if (Array.Find(s_rows, row => row.Role != ObjectRole.Plain && row.Fits(type)) is { } found)
             return found.Role;
+        if (!type.IsGenericType && type.FullName == HistoryOfPage)
+            return ObjectRole.Stop;
         if (StateMachineOf(type) is { } machine)
             return Assemblies.IsOwn(machine) ? ObjectRole.Await : ObjectRole.Waiters;
         return type.IsArray || Assemblies.IsOwn(type) ? ObjectRole.Plain : OfLibraryClass(type);
