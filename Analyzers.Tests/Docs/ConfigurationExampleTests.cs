@@ -27,7 +27,7 @@ public sealed class ConfigurationExampleTests
     }
 
     [Fact]
-    public async Task AnnotationLinesOfTheGuide_FindAQueueAndItsBudget()
+    public async Task AnnotationLinesForYourOwnClasses_FindAQueueAndItsBudget()
     {
         const string Source = """
             namespace Shop;
@@ -78,8 +78,7 @@ public sealed class ConfigurationExampleTests
             """;
         var file = new TextFile(
             "MemTrace.Annotations.txt",
-            Block("docs/guide.md", "Correct the annotation")
-                + Block("docs/reference/annotation-files.md", "Your own budget")
+            Block(Manual, "Your own cache") + Block(Manual, "Your own budget")
         );
 
         ExpectedFindings.AssertMatch(

@@ -35,7 +35,7 @@ public sealed partial class GuideTests
         await RunAsync(0, Gate);
         await ServeAsync(async client =>
         {
-            Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+            Assert.Equal([200], await client.CurlAsync(Block(Seeing, 2)));
             Assert.InRange(await ReadShareOfHeapAsync(client), 0.85, 1.15);
 
             Assert.InRange(await ReadHistoryAsync(client), 68 * TileBytes, 69 * TileBytes);
@@ -49,7 +49,7 @@ public sealed partial class GuideTests
 
     private async Task MeasureAsync(TileClient client)
     {
-        Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+        Assert.Equal([200], await client.CurlAsync(Block(Seeing, 2)));
         var command = $"memtrace measure --process-id {await NumberAsync(client, "/id")} --output heap.json";
         var live = await NumberAsync(client, "/live");
         var output = await RunAsync(0, command + " --no-restore");

@@ -4,49 +4,76 @@ using MemTrace.Analyzers.Tests.Tools;
 
 namespace MemTrace.Analyzers.Tests.Docs;
 
-/// <content>The page and the limit.</content>
+/// <content>The guard, the page, and the reference's total with a limit.</content>
 public sealed partial class GuideTests
 {
-    private const string AddingPage = "Add the page";
-    private const string Limiting = "Set a limit";
+    private const string Guarding = "Add two lines";
+    private const string Seeing = "See what holds the memory";
+    private const string Filling = "Fill the heap";
+    private const string RecountingPage = "docs/reference/runtime/recounting.md";
 
     [Fact]
-    public async Task Total_NeedsNoOtherStep()
+    public async Task Host_NeedsNoOtherStep_AndTakesALimit()
     {
         await StartWithAsync("WatchedServer");
 
-        await AddPageAsync();
+        await AddGuardAndPageAsync();
         await RunAsync(0, "dotnet build");
+        await ServeAsync(async client =>
+        {
+            await SeeHoldersAsync(client);
+            await FillHeapAsync(client);
+        });
 
-        await ServeAsync(SeeTotalAsync);
+        Patch("Server/Program.cs", CodeBlock.Under(RecountingPage, "In a host")[0]);
+        await RunAsync(0, "dotnet build");
+        await ServeAsync(async client =>
+        {
+            await SeeHoldersAsync(client);
+            Assert.InRange(await ReadShareOfHeapAsync(client), 0.93, 1);
+        });
+        await ServeAsync(ReachLimitAsync);
     }
 
     [Fact]
-    public async Task ProgramWithoutAHost_PrintsWhatTheGuideShows()
+    public async Task ProgramWithoutAHost_PrintsWhatTheReferenceShows()
     {
-        const string Heading = "Without a web host";
+        var blocks = CodeBlock.Under(RecountingPage, "Without a web host");
         Folder = "Console";
         tool.WriteProject(Folder, "<OutputType>Exe</OutputType>", InstalledTool.Runtime);
-        Write("Program.cs", Block(Heading));
+        Write("Program.cs", blocks[0]);
 
-        Assert.Equal(Block(Heading, 1).Trim(), (await RunAsync(0, "dotnet run")).Trim());
+        Assert.Equal(blocks[1].Trim(), (await RunAsync(0, "dotnet run")).Trim());
     }
 
-    private async Task AddPageAsync()
+    private async Task AddGuardAndPageAsync()
     {
-        await RunAsync(0, Block(AddingPage));
-        Patch("Server/Program.cs", Block(AddingPage, 1));
+        await RunAsync(0, Block(Guarding));
+        Patch("Server/Program.cs", Block(Guarding, 1));
+        Patch("Server/Program.cs", Block(Seeing));
     }
 
-    private static async Task SeeTotalAsync(TileClient client)
+    /// <summary>A full heap without the guard would answer 500.</summary>
+    private async Task FillHeapAsync(TileClient client)
+    {
+        Assert.Equal([200, 503], await client.CurlAsync(Block(Filling)));
+
+        Assert.Contains("Holders", await client.GetAsync("/debug/memory"));
+        await UntilAsync(() =>
+            Task.FromResult(
+                _serverLog.Any(line => line.Contains("holders are Mirror._outbox", StringComparison.Ordinal))
+            )
+        );
+    }
+
+    private static async Task SeeHoldersAsync(TileClient client)
     {
         var guide = File.ReadAllText(Path.Combine(Repository.Folder, Guide));
-        Assert.Equal([200], await client.CurlAsync(Block("Open the page", 1)));
+        Assert.Equal([200], await client.CurlAsync(Block(Seeing, 2)));
 
         await UntilAsync(async () =>
             (await ReadLargestAsync()).Count(row => guide.Contains(row, StringComparison.Ordinal)) == 3
         );
-        Assert.InRange(await ReadShareOfHeapAsync(client), 0.93, 1);
 
         async Task<IEnumerable<string>> ReadLargestAsync() =>
             (JsonNode.Parse(await client.GetAsync("/debug/memory/json"))!["recount"]?["holders"]!.AsArray() ?? [])
@@ -56,7 +83,7 @@ public sealed partial class GuideTests
 
     private static async Task ReachLimitAsync(TileClient client)
     {
-        var command = Block(Limiting, 1);
+        var command = Block(Filling);
 
         // The first tile is served before any reading, and the others may be too.
         Assert.Contains(200, await client.CurlAsync(command));

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using MemTrace.Analyzers.Tests.Package;
@@ -10,9 +11,11 @@ namespace MemTrace.Analyzers.Tests.Docs;
 public sealed partial class GuideTests(InstalledTool tool)
 {
     private const string Guide = "docs/guide.md";
-    private const string Installing = "1. Install";
+    private const string Naming = "Name the cache";
+    private const string SettingUp = "Set up a whole solution";
+    private const string Planting = "Count a new holder";
     private const string Accepting = "Accept today's warnings";
-    private const string Counting = "Count the new holder";
+    private const string Counting = "Let the tool count it";
 
     /// <summary>The collector's own figure is the truth, and only the server can ask for it.</summary>
     private const string Probes = """
@@ -42,47 +45,70 @@ public sealed partial class GuideTests(InstalledTool tool)
 
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
 
+    private readonly ConcurrentQueue<string> _serverLog = [];
+
     private string Folder { get; set; } = "";
 
-    private static string Gate => Block("Run the gate", 1).Trim();
+    private static string Gate => Block(Failing, 1).Trim();
+
+    private static string Init => Lines(Block(SettingUp))[1];
 
     [Fact]
-    public void ReadmeAndWorkflow_HaveTheGuidesCommands()
+    public void Readme_HasTheGuidesFirstPart()
     {
-        string[] steps = [Block("Set up the solution").Trim(), Block(Accepting).Trim(), Gate];
+        string[] steps =
+        [
+            Block(AddingPackage),
+            Lines(Block(AddingPackage, 1))[^1] + "\n",
+            .. CodeBlock.Under(Guide, Failing),
+            .. CodeBlock.Under(Guide, Fixing),
+        ];
 
-        // ReadmeInstall runs this block.
-        Assert.Equal(Block(Installing), Readme("Three answers"));
+        Assert.Equal(steps, CodeBlock.Under("README.md", "Use it in your project"));
+    }
+
+    [Fact]
+    public void Readme_HasTheGuidesTestAndHost()
+    {
+        Assert.All(Lines(Readme("A test")), line => Assert.Contains(line, Block(Repeating)));
+        Assert.StartsWith(Readme("A test", 1), Block(Repeating, 2));
+        Assert.All(Lines(Readme("A host")), line => Assert.Contains($"+{line}\n", Block(Guarding, 1)));
+    }
+
+    [Fact]
+    public void EachGateAndInstallation_HasTheTestedCommand()
+    {
+        // ReadmeInstall runs that block.
         Assert.Equal(
-            steps,
-            Readme("The gate fails the build").Trim().Split('\n').Select(line => line.Split('#')[0].Trim())
+            CodeBlock.Under("docs/reference/install.md", "Pack and install")[0],
+            $"{Lines(Block(AddingPackage))[0]}\n{Lines(Block(SettingUp))[0]}\n"
         );
+        Assert.Equal(Gate, Block(Naming, 2).Trim());
+        Assert.Equal(Gate, Block(Planting, 1).Trim());
         Assert.Contains($"- run: {Gate}\n", Block("Run the gate in CI"));
     }
 
     [Fact]
-    public void Readme_HasTheGuidesRecount()
+    public async Task Guide_LeadsToAFailingGate_FailingTests_AndAGuardedHost()
     {
-        Assert.Contains(Readme("A recount fails the test"), Block(Recounting, 1));
-        Assert.Equal(Block(Recounting, 3), Readme("A recount fails the test", 1));
-    }
+        CopyExample("TileServer");
+        await NameCacheAsync();
 
-    [Fact]
-    public async Task Guide_LeadsToAFailingGate_AFailingRecount_AndATotalWithALimit()
-    {
-        var advice = await StartWithAsync("TileServer");
-        Assert.Matches($"(?s)--write-baseline.*{Gate}.*Recount.*WatchesServices", advice);
-
+        Assert.Matches($"(?s)--write-baseline.*{Gate}.*The guide", await RunAsync(0, Init));
+        Assert.Contains(Block(SettingUp, 1), Read("Tiles/MemTrace.Annotations.txt"));
         await FailAndPassGateAsync();
+
+        await AddTestProjectAsync();
+        await FailAndPassGrowthTestAsync();
         await FailAndPassRecountAsync();
-        await AddPageAsync();
-        await RunAsync(0, Gate);
-        await ServeAsync(SeeTotalAsync);
 
-        Patch("Server/Program.cs", Block(Limiting));
+        await AddGuardAndPageAsync();
         await RunAsync(0, Gate);
-        await ServeAsync(ReachLimitAsync);
-
+        await ServeAsync(async client =>
+        {
+            await SeeHoldersAsync(client);
+            await FillHeapAsync(client);
+        });
         await RecountMemoryCacheAsync();
     }
 
@@ -91,20 +117,28 @@ public sealed partial class GuideTests(InstalledTool tool)
     public async Task OtherAnswers_WatchOneHolder_AndAcceptAnother()
     {
         await StartWithAsync("AnsweredServer");
-        Write("Server/Overview.cs", Block("Accept it"));
+        Write("Server/Overview.cs", Block("Accept a holder"));
+        var watch = CodeBlock.Under("docs/reference/runtime/watching.md", "Let a fix write the calls")[0];
 
-        var output = await RunAsync(0, Block("Watch it").Trim() + " --no-restore");
+        var output = await RunAsync(0, watch.Trim() + " --no-restore");
 
         Assert.Contains("2 warnings before, 0 left.", output);
         Assert.Contains(".Watch(this, static self => self._seen)", Read("Server/History.cs"));
-        Assert.Equal(Block("Accept it"), Read("Server/Overview.cs"));
+        Assert.Equal(Block("Accept a holder"), Read("Server/Overview.cs"));
     }
 
-    /// <summary>Copies the example, and sets it up. Returns the output of <c>init</c>.</summary>
-    private Task<string> StartWithAsync(string folder)
+    /// <summary>Copies the example, and lets <c>init</c> find its cache, which has no attribute.</summary>
+    private async Task StartWithAsync(string folder)
+    {
+        CopyExample(folder);
+        await RunAsync(0, Init);
+        Assert.Contains(CodeBlock.Under("docs/reference/map.md", "Init")[0], Read("Tiles/MemTrace.Annotations.txt"));
+    }
+
+    private void CopyExample(string folder)
     {
         Folder = folder;
-        var example = Path.Combine(Repository.Folder, Block(Installing, 1).Split(' ')[2]);
+        var example = Path.Combine(Repository.Folder, Block("2. Check a cache of your own").Split(' ')[2]);
         foreach (var file in Directory.GetFiles(example, "*", SearchOption.AllDirectories))
         {
             var path = Path.GetRelativePath(example, file);
@@ -113,22 +147,34 @@ public sealed partial class GuideTests(InstalledTool tool)
         }
 
         Write("Server/Program.cs", Read("Server/Program.cs").Replace("app.Run();", Probes));
-        return RunAsync(0, Block("Set up the solution"));
     }
+
+    private async Task NameCacheAsync()
+    {
+        await RunAsync(0, Block(Naming));
+        Patch("Tiles/TileCache.cs", Block(Naming, 1));
+
+        var (quoted, errors) = (Lines(Block(Naming, 3)), await FailGateAsync());
+
+        Assert.Equal(quoted.Length, errors.Length);
+        Assert.All(quoted, start => Assert.Single(errors, error => error.Contains(start, StringComparison.Ordinal)));
+    }
+
+    private async Task<string[]> FailGateAsync() =>
+        [
+            .. Lines(await RunAsync(1, Gate))
+                .Where(line => line.Contains(": error ", StringComparison.Ordinal))
+                .Distinct(),
+        ];
 
     private async Task FailAndPassGateAsync()
     {
-        Assert.Contains(Block("Name the cache"), Read("Tiles/MemTrace.Annotations.txt"));
-
         Assert.Contains("uncounted  History._seen", await RunAsync(0, "memtrace map --no-restore"));
         await RunAndCompareAsync(Accepting);
 
         // The planted queue is the only error, so the baseline accepts the old holders.
-        Write("Server/Prefetcher.cs", Block("Run the gate"));
-        var errors = (await RunAsync(1, Gate))
-            .Split('\n')
-            .Where(line => line.Contains(": error ", StringComparison.Ordinal));
-        Assert.Contains(Block("Run the gate", 2).Trim(), Assert.Single(errors.Distinct()));
+        Write("Server/Prefetcher.cs", Block(Planting));
+        Assert.Contains(Block(Planting, 2).Trim(), Assert.Single(await FailGateAsync()));
 
         await RunAndCompareAsync(Counting);
         Assert.All(Diff.Hunks(Block(Counting, 2)), hunk => Assert.Contains(hunk.After, Read("Server/Prefetcher.cs")));
@@ -156,7 +202,7 @@ public sealed partial class GuideTests(InstalledTool tool)
     /// <summary>Starts what the gate has built, on a free port.</summary>
     private async Task ServeAsync(Func<TileClient, Task> use)
     {
-        var command = Block("Open the page").Replace(":5080", ":0").Replace(" -- ", " --no-build -- ");
+        var command = Block(Seeing, 1).Replace(":5080", ":0").Replace(" -- ", " --no-build -- ");
         TaskCompletionSource<Uri> address = new(TaskCreationOptions.RunContinuationsAsynchronously);
         Process? server = null;
         var run = tool.RunAsync(
@@ -165,6 +211,7 @@ public sealed partial class GuideTests(InstalledTool tool)
             started => server = started,
             line =>
             {
+                _serverLog.Enqueue(line);
                 if (line.Split("Now listening on: ") is [_, var url])
                     address.TrySetResult(new(url));
             }
@@ -187,7 +234,7 @@ public sealed partial class GuideTests(InstalledTool tool)
     /// <summary>Progress goes to another stream, so its lines can come between those that the guide quotes.</summary>
     private async Task RunAndCompareAsync(string heading)
     {
-        var quoted = Block(heading, 1).TrimEnd().Split('\n');
+        var quoted = Lines(Block(heading, 1));
         var output = await RunAsync(0, Block(heading).Trim() + " --no-restore");
         Assert.Equal(quoted, output.Split(Environment.NewLine).Intersect(quoted));
     }
@@ -206,6 +253,8 @@ public sealed partial class GuideTests(InstalledTool tool)
         ];
 
     private void Patch(string path, string diff) => Write(path, Diff.Apply(diff, Read(path)));
+
+    private static string[] Lines(string text) => text.TrimEnd().Split('\n');
 
     private static string Block(string heading, int index = 0) => CodeBlock.Under(Guide, heading)[index];
 

@@ -19,7 +19,7 @@ public sealed class ReadmeOpeningTests
     [Fact]
     public async Task FirstExample_GetsTheMessageAndTheFixThatItShows()
     {
-        var (source, message, diff) = (s_blocks[1].Text, s_blocks[2].Text, s_blocks[3].Text.Split('\n'));
+        var (source, message, diff) = (First("csharp"), First("text"), First("diff").Split('\n'));
         var workspace = await FixWorkspace.CreateAsync([source]);
 
         var finding = Assert.Single(await workspace.FindingsAsync());
@@ -29,7 +29,9 @@ public sealed class ReadmeOpeningTests
         var text = finding.GetMessage(CultureInfo.InvariantCulture);
         Assert.Equal("MT1003", finding.Id);
         Assert.Contains("'EntryCache.CopyRange'", text);
-        Assert.Equal($"Applier.cs({start.Line + 1},{start.Character + 1}): warning MT1003: {text}\n", message);
+        Assert.Equal($"Applier.cs({start.Line + 1},{start.Character + 1}): error MT1003: {text}\n", message);
         Assert.Equal(source.Replace(diff[0][1..], diff[1][1..]), await workspace.TextAsync());
     }
+
+    private static string First(string language) => s_blocks.First(block => block.Language == language).Text;
 }

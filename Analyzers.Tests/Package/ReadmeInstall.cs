@@ -3,10 +3,10 @@ using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-/// <summary>The commands of the README and of the installation page.</summary>
+/// <summary>The commands of the installation page.</summary>
 internal static class ReadmeInstall
 {
-    private static readonly string s_install = CodeBlock.Under("README.md", "Three answers")[0];
+    private static readonly string s_install = CodeBlock.Under("docs/reference/install.md", "Pack and install")[0];
     private static readonly string s_add = CodeBlock.Under(
         "docs/reference/install.md",
         "Packages and minimum versions"

@@ -33,8 +33,10 @@ public sealed partial class ReadmeTests(Consumers consumers)
         SarifResult finding = Assert.Single(consumers.Findings(Consumers.Readme), found => found.Location.FileName == file);
 
         string shown = s_readme.Split('\n').Single(line => line.StartsWith(file, StringComparison.Ordinal));
+        // The README shows the gate's output, and this project has the default mode.
+        Assert.Equal("warning", finding.Level);
         Assert.Equal(
-            $"{finding.Location.FileName}({finding.Location.Line},{finding.Location.Column}): {finding.Level} {finding.RuleId}: {finding.Message}",
+            $"{finding.Location.FileName}({finding.Location.Line},{finding.Location.Column}): error {finding.RuleId}: {finding.Message}",
             shown);
     }
 
