@@ -62,11 +62,6 @@ public sealed partial class GuideTests
         Assert.Contains("AddTracedMemoryCache()", await RunAsync(2, Test));
 
         Write("Server/Program.cs", program.Replace(Plain, Block("If you use IMemoryCache")));
-        const string Tests = "Server.Tests/TileTests.cs";
-        Write(
-            Tests,
-            Read(Tests).Replace("MemoryTrace.Default", "((MemoryTrace)App.Services.GetService(typeof(MemoryTrace))!)")
-        );
         await RunAsync(0, Test);
     }
 

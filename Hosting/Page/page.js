@@ -285,8 +285,8 @@ function recountFigures({ holders, heldBytes, liveHeap, isInTotal }) {
         .sort((a, b) => b.growthBytes - a.growthBytes);
     const growing = grown
         ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name)
-        : figure("Growing most", "None", "by 1% of the heap");
-    if (!isInTotal) return [figure("Holders", size(heldBytes), "in no total or limit"), growing];
+        : figure("Growing most", "None", "each grew by under 1% of the heap");
+    if (!isInTotal) return [figure("Holders", size(heldBytes), "measured for this page"), growing];
     return [
         growing,
         liveHeap
