@@ -24,6 +24,44 @@ public sealed class MemoryCacheRowTests : HostTest
         );
     }
 
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 12)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task TracedCache_GrowsOnlyWithItsKeys(int seed)
+    {
+        var random = new Random(seed);
+        Builder.Services.AddTracedMemoryCache();
+        await StartAsync();
+        IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
+        Func<object>[] values =
+        [
+            () => new byte[1000],
+            () => new List<string> { new('x', 100) },
+            () => new Lazy<byte[]>(() => new byte[1000]),
+            () => new TaskCompletionSource<byte[]>().Task,
+        ];
+        (Func<object> value, int period) = (values[seed % values.Length], random.Next(1, 4));
+        (bool removes, int runs) = (random.Next(2) == 0, 0);
+
+        MemoryGrowth steady = Root.MeasureGrowth(() => Use(key: 1), App.Services);
+        MemoryGrowth leaking = Root.MeasureGrowth(() => cache.Set(new object(), value()), App.Services);
+
+        steady.ThrowIfGrowing();
+        Assert.Equal("MemoryCache", Assert.Single(leaking.Holders).Name);
+
+        void Use(int key)
+        {
+            if (runs++ % period != 0)
+                return;
+
+            cache.Set(key, value(), TimeSpan.FromHours(1));
+            cache.Get(key);
+            if (removes)
+                cache.Remove(key);
+        }
+    }
+
     [Theory]
     [InlineData("MemoryCache")]
     [InlineData("Relay.Cache")]
