@@ -146,9 +146,12 @@ internal sealed class LoadedSolution : IDisposable
         if (present.Count == 0)
             return;
         if (_options.Restores)
-            await RestoreAndOpenAsync(present);
-        else
-            await OpenProjectsAsync(present);
+        {
+            var otherLanguages = Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic);
+            await RestoreAsync([.. present, .. otherLanguages], Sdk.RestoreAsync);
+        }
+
+        await OpenProjectsAsync(present);
 
         if (Generators.Unbuilt(_workspace.CurrentSolution) is [_, ..] generators)
         {
@@ -163,33 +166,6 @@ internal sealed class LoadedSolution : IDisposable
         }
 
         ChooseTargets(present);
-    }
-
-    /// <summary>Skips the restore if the last one had the same inputs.</summary>
-    private async Task RestoreAndOpenAsync(List<SolutionProject> present)
-    {
-        List<SolutionProject> restored =
-        [
-            .. present,
-            .. Projects.Where(project => _options.IsForTests && project.IsFSharpOrVisualBasic),
-        ];
-        var stamps = new RestoreStamps(Sdk.Properties);
-        if (restored.TrueForAll(project => stamps.HasSameFiles(project.Path)))
-        {
-            await OpenProjectsAsync(present);
-            var areAllLoaded = !present.Select(project => project.Path).Except(Loaded().Select(PathOf)).Any();
-            if (areAllLoaded && stamps.AreCurrent(Loaded()))
-                return;
-        }
-
-        await RestoreAsync(restored, Sdk.RestoreAsync);
-        await OpenProjectsAsync(present);
-        if (restored.TrueForAll(project => project.Problems is []))
-            stamps.Write(Loaded());
-
-        IEnumerable<Project> Loaded() => AllTargets.Where(target => target.FilePath != RootProject);
-
-        static string? PathOf(Project target) => target.FilePath;
     }
 
     private void ChooseTargets(List<SolutionProject> present)

@@ -45,9 +45,6 @@ internal static class ProjectSettings
     public static bool? RequiresCache(AnalyzerOptions options) =>
         bool.TryParse(ValueOf("MemTraceRequiresCache", options), out var requires) ? requires : null;
 
-    /// <summary>A hash of the items and properties that a restore reads. Empty if the project has not loaded, or is not restored into <c>obj</c>.</summary>
-    public static string RestoreInputs(AnalyzerOptions options) => ValueOf("_MemTraceRestoreInputs", options);
-
     private static string ReplacementOfNone(AnalyzerOptions options) => ValueOf("_MemTraceReplacementOfNone", options);
 
     private static string ValueOf(string property, AnalyzerOptions options) =>
