@@ -79,12 +79,12 @@ public sealed class GrowthTests : IDisposable
     }
 
     [Fact]
-    public void ReportThatEndsAnywhere_IsCalledCutOff()
+    public void ReportThatEndsAnywhere_IsRefused()
     {
         var json = JsonHeapReport.Render(Fields(("Log", 1))).TrimEnd();
 
         Assert.All(Enumerable.Range(1, json.Length - 1), length =>
-            Assert.Contains("is cut off", Assert.Throws<BadInputException>(() => Read(json[..length])).Message)
+            Assert.Contains("is no report", Assert.Throws<BadInputException>(() => Read(json[..length])).Message)
         );
     }
 

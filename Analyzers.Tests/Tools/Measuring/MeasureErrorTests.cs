@@ -40,7 +40,7 @@ public sealed class MeasureErrorTests : IDisposable
     [InlineData("measure ~ --name no-such-program --since ~/missing.json", "Cannot read")]
     [InlineData("measure ~ --name no-such-program --since ~/foreign.json", "foreign.json' is no report")]
     [InlineData("measure ~ --name no-such-program --since ~/text.dmp", "text.dmp' is no report")]
-    [InlineData("measure ~ --name no-such-program --since ~/cut.json", "cut.json' is cut off")]
+    [InlineData("measure ~ --name no-such-program --since ~/cut.json", "reached end of data")]
     [InlineData("fix ~ --measured ~/missing.json", "Cannot read")]
     [InlineData("fix ~ --measured ~/good.json --measured ~/text.dmp", "text.dmp' is no report")]
     [InlineData("fix ~ --measured ~/good.json --watch", "Choose one")]

@@ -101,10 +101,6 @@ internal static class JsonHeapReport
                 ? report
                 : throw new JsonException("It needs a positive 'liveBytes', and rows with 'holders' and 'bytes'.");
         }
-        catch (JsonException) when (IsCutOff(text))
-        {
-            throw new BadInputException(Words.Printable($"'{path}' is cut off: its JSON does not end."));
-        }
         catch (JsonException failure)
         {
             throw new BadInputException(
@@ -129,20 +125,6 @@ internal static class JsonHeapReport
         }
 
         return text.ToString();
-    }
-
-    /// <summary>It is the start of a JSON object, without its end.</summary>
-    private static bool IsCutOff(string text)
-    {
-        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(text), isFinalBlock: false, state: default);
-        try
-        {
-            return reader.Read() && reader.TokenType == JsonTokenType.StartObject && !reader.TrySkip();
-        }
-        catch (JsonException)
-        {
-            return false;
-        }
     }
 
     private static string KindName(PlaceKind kind) => JsonNamingPolicy.CamelCase.ConvertName($"{kind}");
