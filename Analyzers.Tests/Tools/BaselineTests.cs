@@ -1,3 +1,4 @@
+using System.Text;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Checking;
@@ -96,6 +97,30 @@ public sealed class BaselineTests : IDisposable
 
         Write(await LeaksAsync("net10.0"));
         Assert.False(File.Exists(BaselinePath));
+    }
+
+    [Fact]
+    public async Task Keeps_the_encoding_and_the_line_endings()
+    {
+        Write(await LeaksAsync("net10.0", "A"));
+        File.WriteAllText(BaselinePath, File.ReadAllText(BaselinePath).ReplaceLineEndings("\r\n"), Encoding.Unicode);
+        var before = File.ReadAllBytes(BaselinePath);
+
+        Write(await LeaksAsync("net10.0", "A", "B"));
+
+        Assert.Equal(2, Entries().Count);
+        Assert.Equal(before, File.ReadAllBytes(BaselinePath)[..before.Length]);
+    }
+
+    [Fact]
+    public async Task Refuses_a_justification_in_a_code_page()
+    {
+        var leaks = await LeaksAsync("net10.0", "A");
+        Write(leaks);
+        var edited = File.ReadAllText(BaselinePath).Replace("\"Baseline\"", "\"Geprüft\"");
+        File.WriteAllText(BaselinePath, edited, Encoding.Latin1);
+
+        Assert.Contains("Save it as UTF-8", Assert.Throws<BadInputException>(() => Write(leaks)).Message);
     }
 
     [Fact]

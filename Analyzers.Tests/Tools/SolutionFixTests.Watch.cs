@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Tool;
 using MemTrace.Tool.Baselines;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
@@ -196,30 +194,6 @@ public sealed partial class SolutionFixTests
         static string EntryFor(string field) =>
             BaselineFile.AttributeFor(Descriptors.MT1011UncountedCollection, "F:" + field)
             + " // Queues.csproj (NET)\r\n";
-    }
-
-    [Fact]
-    public void Saving_AsRoot_KeepsTheOwner()
-    {
-        Assert.SkipUnless(
-            OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess,
-            "Only root can give a file away."
-        );
-        var path = _solution.PathOf("Owned");
-        File.WriteAllText(path, "longer than the new text");
-        Run("chown", "1234:5678", path);
-
-        OutputFile.ReplaceAll([(path, "new"u8.ToArray())]);
-
-        Assert.Equal(("new", "1234:5678\n"), (File.ReadAllText(path), Run("stat", "-c", "%u:%g", path)));
-
-        static string Run(string program, params string[] arguments)
-        {
-            using var process = Process.Start(
-                new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true }
-            )!;
-            return process.StandardOutput.ReadToEnd();
-        }
     }
 
     private void AddRuntime(params string[] projects)

@@ -4,7 +4,6 @@ using MemTrace.Tool;
 using MemTrace.Tool.Fixing;
 using MemTrace.Tool.Measuring.Reports;
 using MemTrace.Tool.Projects;
-using Microsoft.CodeAnalysis.Text;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
 
 namespace MemTrace.Analyzers.Tests.Tools;
@@ -126,7 +125,7 @@ public sealed partial class SolutionFixTests : IDisposable
     [InlineData("utf-8", false)]
     [InlineData("utf-8", true)]
     [InlineData("utf-16BE", true)]
-    [InlineData("latin1", false)]
+    [InlineData("utf-16", true)]
     public async Task File_KeepsItsEncodingAndLineEndings(string name, bool hasMark)
     {
         var encoding = Encoding.GetEncoding(name);
@@ -134,7 +133,7 @@ public sealed partial class SolutionFixTests : IDisposable
         File.WriteAllBytes(_solution.PathOf("Queues"), encoding.GetBytes(header + Outbox.ReplaceLineEndings("\r\n")));
         _solution.Load("Queues", []);
 
-        var saved = encoding.GetString(Assert.Single((await FixAsync(collections: true)).Files).Encode());
+        var saved = encoding.GetString(Assert.Single((await FixAsync(collections: true)).Files).ToChange().Content);
 
         Assert.StartsWith(header, saved, StringComparison.Ordinal);
         Assert.Contains("CountsMemory", saved);
@@ -142,17 +141,18 @@ public sealed partial class SolutionFixTests : IDisposable
     }
 
     [Theory]
-    [InlineData("utf-8", "    ")]
-    [InlineData("latin1", "Ω")]
-    public void Edit_ThatWouldLoseCharacters_IsNotSaved(string readAs, string inserted)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task File_InACodePage_IsLeftWithTheReason(bool hasMarkOfUtf8)
     {
-        var (path, encoding) = (_solution.PathOf("Old"), Encoding.GetEncoding(readAs));
-        File.WriteAllText(path, "// Größe", Encoding.Latin1);
-        var text = SourceText.From(File.ReadAllText(path, encoding), encoding);
+        var content = Encoding.Latin1.GetBytes("using MemTrace; // Größe\n" + Outbox);
+        File.WriteAllBytes(_solution.PathOf("Queues"), [.. hasMarkOfUtf8 ? Encoding.UTF8.Preamble : [], .. content]);
+        _solution.Load("Queues", []);
 
-        var edit = new FileEdit(path, text, text.Replace(0, 0, inserted));
+        var result = await FixAsync(collections: true);
 
-        Assert.Contains("lose characters", Assert.Throws<BadInputException>(edit.Encode).Message);
+        Assert.Empty(result.Files);
+        Assert.Contains("is not valid UTF-8", Assert.Single(result.Left).Reason);
     }
 
     [Fact]
@@ -163,18 +163,16 @@ public sealed partial class SolutionFixTests : IDisposable
 
         File.AppendAllText(file.Path, "// New");
 
-        Assert.Contains("has changed", Assert.Throws<BadInputException>(file.Encode).Message);
+        Assert.Contains("has changed", Assert.Throws<BadInputException>(file.ToChange).Message);
     }
 
     [Fact]
-    public void Saving_ThatFailsForOneFile_ChangesNoneAndLeavesNoDraft()
+    public void Saving_ThatFailsForOneFile_ChangesNoneAndLeavesNoTemporaryFile()
     {
         var path = _solution.PathOf("First");
         File.WriteAllText(path, "old");
 
-        Assert.Throws<BadInputException>(() =>
-            OutputFile.ReplaceAll([(path, [1]), (_solution.PathOf("gone/Second"), [2])])
-        );
+        Assert.Throws<BadInputException>(() => OutputFile.Save(new(path, [1]), new(_solution.Folder, [2])));
 
         Assert.Equal("old", File.ReadAllText(path));
         Assert.Empty(Directory.GetFiles(_solution.Folder, "*.tmp"));
@@ -195,7 +193,7 @@ public sealed partial class SolutionFixTests : IDisposable
         File.SetUnixFileMode(target, Mode);
         File.CreateSymbolicLink(link, target);
 
-        OutputFile.ReplaceAll([(link, "new"u8.ToArray())]);
+        OutputFile.Save(new FileChange(link, [.. "new"u8]));
 
         Assert.Equal(
             ("new", Mode, target),

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool;
@@ -19,74 +17,36 @@ internal static class OutputFile
 
     public static void Write(string path, string text) => Change(path, () => File.WriteAllText(path, text));
 
-    /// <summary>Adds text in the encoding of the file. The bytes that it has are not written again.</summary>
-    public static void Append(string path, string text) => Change(path, () =>
-        {
-            using var file = File.Open(path, FileMode.OpenOrCreate);
-            using var reader = new StreamReader(file);
-            reader.ReadToEnd();
-            file.Write(reader.CurrentEncoding.GetBytes(text));
-        });
-
-    /// <summary>Creates the file, or replaces it as <see cref="ReplaceAll"/> does.</summary>
-    public static void Save(string path, byte[] content)
-    {
-        if (File.Exists(path))
-            ReplaceAll([(path, content)]);
-        else
-            Change(path, () => File.WriteAllBytes(path, content));
-    }
-
     public static void Delete(string path) => Change(path, () => File.Delete(path));
 
     /// <summary>
-    /// Writes a draft beside each file, and renames the drafts when all are complete. So even a process that is killed leaves no
-    /// half-written file. A file keeps its permissions, and a symbolic link its target. Root keeps its owner too.
+    /// Writes a temporary file beside each file, and renames them when all are complete. So a failed write changes none, and a
+    /// killed process leaves no half-written one. A file keeps its permissions, and a symbolic link its target.
     /// </summary>
-    public static void ReplaceAll(IReadOnlyList<(string Path, byte[] Content)> files) =>
+    public static void Save(params IReadOnlyList<FileChange> changes) =>
         Cleanup.DelaySignals(() =>
         {
-            List<(string Draft, string Target)> drafts = [];
-            using var removal = new Cleanup(() => drafts.ForEach(file => File.Delete(file.Draft)));
-            foreach (var (path, content) in files)
+            List<(string Temporary, string Target)> moves = [];
+            using var removal = new Cleanup(() => moves.ForEach(move => File.Delete(move.Temporary)));
+            foreach (var (path, content, _) in changes)
             {
+                Prepare(path);
                 Change(path, () =>
                 {
-                    var target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
-                    drafts.Add(($"{target}.{Path.GetRandomFileName()}.tmp", target));
-                    WriteDraft(drafts[^1].Draft, target, content);
+                    var target = InputFile.TargetOf(path);
+                    var temporary = $"{target}.{Path.GetRandomFileName()}.tmp";
+                    moves.Add((temporary, target));
+
+                    // A copy has the permissions of the file.
+                    if (File.Exists(target))
+                        File.Copy(target, temporary);
+                    File.WriteAllBytes(temporary, content);
                 });
             }
 
-            foreach (var (draft, target) in drafts)
-                Change(target, () => File.Replace(draft, target, destinationBackupFileName: null));
+            foreach (var (temporary, target) in moves)
+                Change(target, () => File.Move(temporary, target, overwrite: true));
         });
-
-    private static void WriteDraft(string path, string target, byte[] content)
-    {
-        var isRoot = !OperatingSystem.IsWindows() && Environment.IsPrivilegedProcess;
-        if (isRoot)
-            CopyWithOwner(target, path);
-        using var draft = File.Open(path, isRoot ? FileMode.Truncate : FileMode.CreateNew);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(draft.SafeFileHandle, File.GetUnixFileMode(target));
-        draft.Write(content);
-        draft.Flush(flushToDisk: true);
-    }
-
-    /// <summary>A new file belongs to its creator, and .NET cannot read or set an owner.</summary>
-    private static void CopyWithOwner(string source, string destination)
-    {
-        using var copy = Process.Start(
-            new ProcessStartInfo("cp", ["-p", "--", source, destination]) { RedirectStandardError = true }
-        )!;
-        var error = copy.StandardError.ReadToEnd();
-        copy.WaitForExit();
-
-        // Some file systems have no owners. The copy is then made, and reported as a failure.
-        if (!File.Exists(destination))
-            throw new IOException(error.Trim());
-    }
 
     private static void Change(string path, Action change)
     {
@@ -94,8 +54,7 @@ internal static class OutputFile
         {
             change();
         }
-        catch (Exception failure)
-            when (failure is IOException or UnauthorizedAccessException or ArgumentException or Win32Exception)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new BadInputException($"Cannot write '{path}'. {InputFile.CauseOf(failure, path)}");
         }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Runtime.InteropServices;
 using MemTrace.Tool.Commands;
-using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool;
 

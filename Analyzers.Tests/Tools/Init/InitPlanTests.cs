@@ -37,6 +37,15 @@ public sealed class InitPlanTests : IDisposable
         );
     }
 
+    [Fact]
+    public void Write_RefusesAFileInACodePage()
+    {
+        File.WriteAllText(FilePath, "# Größe", Encoding.Latin1);
+
+        Assert.Contains("Save it as UTF-8", Assert.Throws<BadInputException>(PlanFor(PageCache).Write).Message);
+        Assert.Equal("# Größe", File.ReadAllText(FilePath, Encoding.Latin1));
+    }
+
     [Theory]
     [InlineData("LendsMemory ; PageCache.Get")]
     [InlineData("# LendsMemory(GrowingOnly = true) ; PageCache.Get")]

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Xml.Linq;
 using MemTrace.Tool.Install;
 using MemTrace.Tool.Projects;
 using MemTrace.Tour.Sdk;
@@ -34,7 +35,6 @@ public sealed class XmlFileTests : IDisposable
     [InlineData("utf-8")]
     [InlineData("utf-16")]
     [InlineData("utf-16BE")]
-    [InlineData("latin1")]
     public void Append_KeepsTheEncoding(string name)
     {
         var encoding = Encoding.GetEncoding(name);
@@ -47,6 +47,58 @@ public sealed class XmlFileTests : IDisposable
             [.. encoding.GetPreamble(), .. encoding.GetBytes("<P><!-- Größe -->\n  <n />\n</P>")],
             file.Change.Content
         );
+    }
+
+    [Fact]
+    public void Append_ToAnyFile_AddsOnlyItsLine()
+    {
+        string[] nodes =
+        [
+            "<a/>",
+            "<a b='&quot;/>'\n     c=\"1 > 0\" />",
+            "<a><s></s></a >",
+            "<!-- </s> /> \u2028 😀 -->",
+            "<![CDATA[</s>]]>",
+            "<?note </s>?>",
+            "&#32;&apos;",
+            "\n",
+            "\n  ",
+        ];
+        for (var seed = 0; seed < 300; seed++)
+        {
+            var random = new Random(seed);
+            var newLine = seed % 2 == 0 ? "\n" : "\r\n";
+            var start = $"<P>\n  <a />{Nodes()}<s>{Nodes()}\n".Replace("\n", newLine);
+            var end = $"  </s>{Nodes()}</P>{(seed % 3 == 0 ? "<!-- </P> -->" : "")}".Replace("\n", newLine);
+            var file = XmlFile.Open(FilePath, start + end);
+
+            file.Append("s", new("n"));
+
+            Assert.Equal($"{start}    <n />{newLine}{end}", Encoding.UTF8.GetString(file.Change.Content));
+
+            string Nodes() => string.Concat(random.GetItems(nodes, random.Next(4)));
+        }
+    }
+
+    [Fact]
+    public void Append_IndentsEachLevelAsTheFileDoes()
+    {
+        var file = XmlFile.Open(FilePath, "<P>\n\t<a />\n</P>");
+
+        file.Append("s", new("n", new XElement("m")));
+
+        Assert.Equal(
+            "<P>\n\t<a />\n\t<s>\n\t\t<n>\n\t\t\t<m />\n\t\t</n>\n\t</s>\n</P>",
+            Encoding.UTF8.GetString(file.Change.Content)
+        );
+    }
+
+    [Fact]
+    public void FileInACodePage_IsRefused()
+    {
+        File.WriteAllText(FilePath, "<P><!-- Größe --></P>", Encoding.Latin1);
+
+        Assert.Contains("Save it as UTF-8", Assert.Throws<BadInputException>(() => XmlFile.Open(FilePath)).Message);
     }
 
     [Fact]

@@ -64,12 +64,7 @@ internal static class Baseline
                 named.CheckId,
                 named.Member,
                 BaselineFile.AttributeFor(named.Rule, named.Member, named.CheckId),
-                [
-                    .. builds.Select(build => new Build(
-                        Path.GetRelativePath(file.Folder, build.Path).Replace('\\', '/'),
-                        build.Framework
-                    )),
-                ]
+                [.. builds.Select(build => new Build(Folders.Relative(file.Folder, build.Path), build.Framework))]
             );
 
         // An old entry comes first, so that its text is kept.

@@ -28,7 +28,7 @@ internal static partial class BaselineFile
     /// <exception cref="BadInputException">The file has something else, which writing it again would lose.</exception>
     public static List<BaselineEntry> Read(string path)
     {
-        var root = Parse(path);
+        var root = SyntaxFactory.ParseCompilationUnit(UserFile.Read(path).Text);
         var conflict = root.DescendantTrivia()
             .Where(trivia => trivia.IsKind(SyntaxKind.ConflictMarkerTrivia))
             .Select(marker => marker.GetLocation());
@@ -54,7 +54,8 @@ internal static partial class BaselineFile
     }
 
     /// <summary>The same for a file that will not be written. Its other content is ignored.</summary>
-    public static List<BaselineEntry> EntriesIn(string path) => EntriesOf(Parse(path));
+    public static List<BaselineEntry> EntriesIn(string path) =>
+        File.Exists(path) ? EntriesOf(SyntaxFactory.ParseCompilationUnit(InputFile.Read(path))) : [];
 
     /// <summary>Keeps the rest of its text.</summary>
     public static BaselineEntry WithTarget(BaselineEntry entry, string member)
@@ -74,14 +75,13 @@ internal static partial class BaselineFile
             .Select(entry =>
                 entry.Builds.Count == 0 ? entry.Attribute : $"{entry.Attribute} // {Describe(entry.Builds)}"
             );
+        var file = UserFile.Read(path);
+        var text = string.Join(file.NewLine, [Header.ReplaceLineEndings(file.NewLine), "", .. lines, ""]);
         if (entries.Count == 0)
             OutputFile.Delete(path);
         else
-            OutputFile.Write(path, $"{Header}\n\n{string.Join('\n', lines)}\n");
+            OutputFile.Save(file.ChangeTo(text));
     }
-
-    private static CompilationUnitSyntax Parse(string path) =>
-        SyntaxFactory.ParseCompilationUnit(File.Exists(path) ? InputFile.Read(path) : "");
 
     private static List<BaselineEntry> EntriesOf(CompilationUnitSyntax root) =>
         [.. root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>()];

@@ -32,9 +32,7 @@ internal sealed record SourceRange(string Path, LinePositionSpan Span, string So
         return new(System.IO.Path.GetFullPath(path), mapped.Span, line);
     }
 
-    /// <summary>With forward slashes on every system.</summary>
-    public string PathFrom(string folder) =>
-        System.IO.Path.GetRelativePath(folder, Path).Replace(System.IO.Path.DirectorySeparatorChar, '/');
+    public string PathFrom(string folder) => Folders.Relative(folder, Path);
 
     /// <summary><c>path(line,column)</c>, as the compiler writes it.</summary>
     public string PositionFrom(string folder) => $"{PathFrom(folder)}({Line},{Column})";

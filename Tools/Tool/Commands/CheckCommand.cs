@@ -13,19 +13,17 @@ internal sealed class CheckCommand : Command, IHasHelp
     private readonly LoadArguments _load;
     private readonly SettingsOptions _settings = new();
     private readonly SourceRootOption _sourceRoot = new();
-    private readonly Option<bool> _undecided = new("--undecided")
-    {
-        Description = "Also list the places that could not be proved right or wrong (MT5001).",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _undecided = new(
+        "--undecided",
+        "Also list the places that could not be proved right or wrong (MT5001)."
+    );
     private readonly ChoiceOption<Format> _format = new("--format", "The format of the report.");
     private readonly OutputOption _output = new();
     private readonly ChoiceOption<FailOn> _failOn = new("--fail-on", "What gives the exit code 1.");
-    private readonly Option<bool> _writeBaseline = new("--write-baseline")
-    {
-        Description = $"Suppress today's warnings in {BaselineFile.Name} in each project.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _writeBaseline = new(
+        "--write-baseline",
+        $"Suppress today's warnings in {BaselineFile.Name} in each project."
+    );
 
     public CheckCommand(Terminal terminal)
         : base("check", "Prints each place where cached bytes are not counted, or are counted wrongly.")

@@ -13,16 +13,8 @@ internal sealed class ExplainMemberCommand : Command, IHasHelp
         DefaultValueFactory = _ => ".",
     };
     private readonly Argument<string> _member = new("member") { Description = "Method, Type.Method or Type.Field." };
-    private readonly Option<bool> _brief = new("--brief")
-    {
-        Description = "Leave out the analyzer's internal steps.",
-        Arity = ArgumentArity.Zero,
-    };
-    private readonly Option<bool> _stats = new("--stats")
-    {
-        Description = "Also print how many steps the analysis took for each member.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _brief = new("--brief", "Leave out the analyzer's internal steps.");
+    private readonly FlagOption _stats = new("--stats", "Also print how many steps the analysis took for each member.");
 
     public ExplainMemberCommand(Terminal terminal)
         : base(

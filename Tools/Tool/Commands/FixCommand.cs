@@ -12,28 +12,21 @@ internal sealed class FixCommand : Command, IHasHelp
     private readonly LoadArguments _load;
     private readonly SettingsOptions _settings = new();
     private readonly SourceRootOption _sourceRoot = new();
-    private readonly Option<bool> _dryRun = new("--dry-run")
-    {
-        Description = "Print a unified diff, and change no file.",
-        Arity = ArgumentArity.Zero,
-    };
-    private readonly Option<bool> _watch = new("--watch")
-    {
-        Description =
-            "Where no exact count can be written, add a MemoryTrace.Watch call, so that your program measures the field as it runs. Also add each cache to the trace.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _dryRun = new("--dry-run", "Print a unified diff, and change no file.");
+    private readonly FlagOption _watch = new(
+        "--watch",
+        "Where no exact count can be written, add a MemoryTrace.Watch call, so that your program measures the field as it runs. Also add each cache to the trace."
+    );
     private readonly Option<string[]> _measured = new("--measured")
     {
         Description =
             "Add only the caches, and the large fields in this JSON report of 'measure', to the trace. May be repeated.",
         HelpName = "FILE",
     };
-    private readonly Option<bool> _includeBaseline = new("--include-baseline")
-    {
-        Description = "Also fix what the baseline accepts, and drop those entries.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _includeBaseline = new(
+        "--include-baseline",
+        "Also fix what the baseline accepts, and drop those entries."
+    );
 
     public FixCommand(Terminal terminal)
         : base("fix", "Applies the safe fix of each warning that 'check' shows, and lists those that are left.")
@@ -82,7 +75,7 @@ internal sealed class FixCommand : Command, IHasHelp
         if (isDryRun)
             _terminal.Output.Write(string.Concat(result.Files.Select(file => file.DiffFrom(folder))));
         else
-            OutputFile.ReplaceAll([.. result.Files.Select(file => (file.Path, file.Encode()))]);
+            OutputFile.Save([.. result.Files.Select(file => file.ToChange())]);
 
         // The output of a dry run is a patch, and nothing else.
         var report = isDryRun ? _terminal.Error : _terminal.Output;

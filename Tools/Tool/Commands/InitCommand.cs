@@ -11,26 +11,20 @@ internal sealed class InitCommand : Command, IHasHelp
 {
     private readonly Terminal _terminal;
     private readonly LoadArguments _load;
-    private readonly Option<bool> _install = new("--install")
-    {
-        Description = "Also add the package to every C# project, so that a build can fail on new warnings.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _install = new(
+        "--install",
+        "Also add the package to every C# project, so that a build can fail on new warnings."
+    );
     private readonly Option<string> _source = new("--source")
     {
         Description = "With --install, copy the packages from this folder into the repository.",
         HelpName = "FOLDER",
     };
-    private readonly Option<bool> _dryRun = new("--dry-run")
-    {
-        Description = "Print the changes, and write no file.",
-        Arity = ArgumentArity.Zero,
-    };
-    private readonly Option<bool> _exact = new("--exact")
-    {
-        Description = "Check every field that keeps cached bytes, not only those that can grow.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _dryRun = new("--dry-run", "Print the changes, and write no file.");
+    private readonly FlagOption _exact = new(
+        "--exact",
+        "Check every field that keeps cached bytes, not only those that can grow."
+    );
 
     public InitCommand(Terminal terminal)
         : base("init", $"Finds caches and byte counters, and annotates them in {FileAddition.FileName}.")
@@ -94,7 +88,7 @@ internal sealed class InitCommand : Command, IHasHelp
 
         var sources = feed.AsSourceOf(layout);
         using var backup = new FileBackup(sources.Select(change => change.Path).Concat(layout.LockFiles));
-        FileChange.SaveAll(sources);
+        OutputFile.Save(sources);
         return await LoadedSolution.OpenAsync(path, options);
     }
 

@@ -31,11 +31,7 @@ internal sealed class LoadArguments
         Description = "Set an MSBuild property. May be repeated.",
         HelpName = "NAME=VALUE",
     };
-    private readonly Option<bool> _noRestore = new("--no-restore")
-    {
-        Description = "Do not restore packages.",
-        Arity = ArgumentArity.Zero,
-    };
+    private readonly FlagOption _noRestore = new("--no-restore", "Do not restore packages.");
 
     public LoadArguments(Command command, bool selectsProjects = false)
     {

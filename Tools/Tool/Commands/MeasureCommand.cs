@@ -151,12 +151,9 @@ internal sealed class MeasureCommand : Command, IHasHelp
 
     private static void PrepareOutput(string file, string? dump)
     {
-        if (File.Exists(file) && File.Exists(dump) && TargetOf(file) == TargetOf(dump))
+        if (File.Exists(file) && File.Exists(dump) && InputFile.TargetOf(file) == InputFile.TargetOf(dump))
             throw new BadInputException("--output names the dump. Choose another file.");
         OutputFile.Prepare(file);
-
-        static string TargetOf(string path) =>
-            File.ResolveLinkTarget(Path.GetFullPath(path), returnFinalTarget: true)?.FullName ?? Path.GetFullPath(path);
     }
 
     private async Task<Snapshot> SnapshotAsync(ParseResult parsed) =>

@@ -8,16 +8,7 @@ namespace MemTrace.Tool.Explain;
 /// <summary>Compiles one file as a project that references .NET and the MemTrace runtime.</summary>
 internal static class SingleFile
 {
-    private const string ImplicitUsings = """
-        global using System;
-        global using System.Collections.Generic;
-        global using System.IO;
-        global using System.Linq;
-        global using System.Net.Http;
-        global using System.Threading;
-        global using System.Threading.Tasks;
-        global using MemTrace;
-        """;
+    private const string ImplicitUsings = ProjectText.ImplicitUsings + "\nglobal using MemTrace;";
 
     /// <exception cref="BadInputException">The file cannot be read, or does not compile.</exception>
     public static LoadedProject Load(string path, AddedSettings settings)

@@ -21,7 +21,7 @@ internal static class FixReport
         var verb = isDryRun ? "Would change" : "Changed";
         output.WriteLine($"{verb} {Words.Count(result.Files.Count, "file")}{(result.Files.Count > 0 ? ':' : '.')}");
         foreach (var file in result.Files)
-            output.WriteLine($"  {Words.Printable(file.PathFrom(folder))}");
+            output.WriteLine($"  {Words.Printable(Folders.Relative(folder, file.Path))}");
         foreach (var total in result.Totals)
             output.WriteLine(Words.Printable(total));
         foreach (var counter in result.UnreadCounters)

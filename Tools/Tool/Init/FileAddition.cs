@@ -27,14 +27,13 @@ internal sealed record FileAddition(LoadedProject Project, IReadOnlyList<Propose
     public static string ReadExisting(LoadedProject project) =>
         File.Exists(PathFor(project)) ? InputFile.Read(PathFor(project)) : "";
 
-    public void Write()
+    /// <exception cref="BadInputException">The file cannot be read.</exception>
+    public static FileChange AppendAll(string path, IEnumerable<FileAddition> additions)
     {
-        var existing = ReadExisting(Project);
-        var (start, newLine) = existing is ""
-            ? (Header, Environment.NewLine)
-            : ("", existing.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n");
-        var lines = existing.EndsWith('\n') ? Content : Content.Prepend(start);
-        OutputFile.Append(Path, string.Join(newLine, lines) + newLine);
+        var file = UserFile.Read(path);
+        var (start, newLine) = file.Text is "" ? (Header, Environment.NewLine) : (file.Text, file.NewLine);
+        var lines = additions.SelectMany(addition => addition.Content).Select(line => line + newLine);
+        return file.ChangeTo(start + (start.EndsWith('\n') ? "" : newLine) + string.Concat(lines));
     }
 
     private static string PathFor(LoadedProject project) =>

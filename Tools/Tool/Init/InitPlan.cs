@@ -69,12 +69,12 @@ internal sealed class InitPlan
     /// <inheritdoc cref="ProjectCaches.UncheckedLibraryCaches"/>
     public IReadOnlyList<string> UncheckedLibraryCaches { get; }
 
-    /// <exception cref="BadInputException">A file cannot be opened. No file is changed then.</exception>
-    public void Write()
-    {
-        Additions.ForEach(addition => OutputFile.Prepare(addition.Path));
-        Additions.ForEach(addition => addition.Write());
-    }
+    /// <summary>One for each annotation file. Projects in the same folder share theirs.</summary>
+    /// <exception cref="BadInputException">A file cannot be read.</exception>
+    public List<FileChange> Changes() => [.. Additions.GroupBy(addition => addition.Path, FileAddition.AppendAll)];
+
+    /// <exception cref="BadInputException">A file cannot be read or written. No file is changed then.</exception>
+    public void Write() => OutputFile.Save(Changes());
 
     /// <summary>The project as it would be after <see cref="Write"/>.</summary>
     public LoadedProject ApplyTo(LoadedProject project)

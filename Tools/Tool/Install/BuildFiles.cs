@@ -69,8 +69,8 @@ internal sealed class BuildFiles(InstallLayout layout)
     private string NewDirectoryTargets()
     {
         const string Above = $"$([MSBuild]::GetPathOfFileAbove('{DirectoryTargets}', '$(MSBuildThisFileDirectory)..'))";
-        var hidesAnother = InstallLayout
-            .FoldersFrom(Path.GetDirectoryName(layout.Root))
+        var hidesAnother = Folders
+            .UpFrom(Path.GetDirectoryName(layout.Root))
             .Any(folder => File.Exists(Path.Combine(folder, DirectoryTargets)));
         var import = hidesAnother ? $"  <Import Project=\"{Above}\"\n          Condition=\"Exists({Above})\" />\n" : "";
         return $"<Project>\n{import}</Project>\n";

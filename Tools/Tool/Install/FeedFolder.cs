@@ -1,3 +1,4 @@
+using System.Text;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Install;
@@ -41,17 +42,13 @@ internal sealed class FeedFolder
     private List<FileChange> ChangesIn(string root)
     {
         var feed = Path.Combine(root, Name);
-        var changes = _packages.Select(package => new FileChange(
-            Path.Combine(feed, package.Name),
-            package.Content,
-            Encoding: null
-        ));
+        var changes = _packages.Select(package => new FileChange(Path.Combine(feed, package.Name), package.Content));
 
         // The standard .gitignore drops packages, and a rule for line endings would damage them. The nearest rule wins.
         FileChange[] gitRules =
         [
-            FileChange.OfText(Path.Combine(feed, ".gitattributes"), "*.nupkg binary\n"),
-            FileChange.OfText(Path.Combine(feed, ".gitignore"), "!*.nupkg\n"),
+            new(Path.Combine(feed, ".gitattributes"), [.. "*.nupkg binary\n"u8], Encoding.UTF8),
+            new(Path.Combine(feed, ".gitignore"), [.. "!*.nupkg\n"u8], Encoding.UTF8),
         ];
         return [.. changes, .. gitRules.Where(rule => rule.Original is null)];
     }

@@ -52,6 +52,6 @@ internal sealed class FileBackup : IDisposable
         if (content is null && File.Exists(path))
             OutputFile.Delete(path);
         else if (content is not null && ContentOf(path)?.SequenceEqual(content) != true)
-            OutputFile.Save(path, content);
+            OutputFile.Save(new FileChange(path, content));
     }
 }

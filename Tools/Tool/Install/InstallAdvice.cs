@@ -14,7 +14,7 @@ internal static class InstallAdvice
             return ["", $"{packages} is installed already."];
 
         var files = plan.Changes.Select(change =>
-            $"  {change.PathFrom(folder)}{(change.Original is null ? " (new)" : "")}"
+            $"  {Folders.Relative(folder, change.Path)}{(change.Original is null ? " (new)" : "")}"
         );
         var diffs = isDryRun ? string.Concat(plan.Changes.Select(change => change.DiffFrom(folder))) : "";
         return

@@ -18,40 +18,29 @@ internal sealed record InstallLayout(string Root, string Repository, IReadOnlyLi
         List<string> projects = [.. projectFiles.Where(File.Exists).Distinct().Order(StringComparer.Ordinal)];
 
         // Without Git, nothing says that a folder above the solution belongs to it. It could be the user's home.
-        var repository = FoldersFrom(solutionFolder).FirstOrDefault(folder => Path.Exists(Path.Combine(folder, ".git")))
-            ?? solutionFolder;
-        if (projects.Find(project => !IsIn(repository, project)) is { } outside)
+        var repository = Folders.RepositoryOf(solutionFolder) ?? solutionFolder;
+        if (projects.Find(project => !Folders.Contains(repository, project)) is { } outside)
             throw new BadInputException(
                 $"'{outside}' is outside of '{repository}'. --install changes only files in the Git repository, or else in the solution's folder. "
                     + "Name a solution that is above its projects, or add the package yourself and run 'memtrace init'."
             );
 
-        var root = FoldersFrom(solutionFolder).First(folder => projects.TrueForAll(project => IsIn(folder, project)));
+        var root = Folders
+            .UpFrom(solutionFolder)
+            .First(folder => projects.TrueForAll(project => Folders.Contains(folder, project)));
         return new(root, repository, projects);
-    }
-
-    public static bool IsIn(string folder, string path) =>
-        Path.GetRelativePath(folder, path) is var relative
-        && !Path.IsPathRooted(relative)
-        && relative.Split(Path.DirectorySeparatorChar)[0] != "..";
-
-    /// <summary>The folder, and then each one above it.</summary>
-    public static IEnumerable<string> FoldersFrom(string? folder)
-    {
-        for (; folder is not null; folder = Path.GetDirectoryName(folder))
-            yield return folder;
     }
 
     /// <summary>The nearest file with one of the names, from a project's folder up to the root. If there is none, the one to create in the root.</summary>
     public string NearestFile(string project, params string[] names) =>
-        FoldersFrom(Path.GetDirectoryName(project))
-            .TakeWhile(folder => IsIn(Root, folder))
+        Folders
+            .UpFrom(Path.GetDirectoryName(project))
+            .TakeWhile(folder => Folders.Contains(Root, folder))
             .SelectMany(folder => names.Select(name => Path.Combine(folder, name)))
             .FirstOrDefault(File.Exists)
         ?? Path.Combine(Root, names[0]);
 
     /// <summary>How a file names an entry of the root.</summary>
     public string RelativeTo(string file, string name) =>
-        Path.GetRelativePath(Path.GetDirectoryName(file)!, Path.Combine(Root, name))
-            .Replace(Path.DirectorySeparatorChar, '/');
+        Folders.Relative(Path.GetDirectoryName(file)!, Path.Combine(Root, name));
 }

@@ -51,12 +51,9 @@ internal sealed class InstallPlan
     /// <exception cref="BadInputException">A file cannot be written.</exception>
     public async Task<List<ProjectProblem>> ApplyAsync(Func<Task<List<ProjectProblem>>> restore)
     {
-        using var backup = new FileBackup([
-            .. Changes.Select(change => change.Path),
-            .. _lines.Additions.Select(addition => addition.Path),
-            .. _layout.LockFiles,
-        ]);
-        FileChange.SaveAll(Changes, _lines.Write);
+        List<FileChange> all = [.. Changes, .. _lines.Changes()];
+        using var backup = new FileBackup(all.Select(change => change.Path).Concat(_layout.LockFiles));
+        OutputFile.Save(all);
 
         var problems = Changes.Count > 0 ? await restore() : [];
         if (problems.Count == 0)

@@ -72,7 +72,7 @@ internal sealed class NuGetConfigs(InstallLayout layout)
     }
 
     private bool IsCommitted(SettingItem item) =>
-        item.ConfigPath is { } config && InstallLayout.IsIn(layout.Repository, config);
+        item.ConfigPath is { } config && Folders.Contains(layout.Repository, config);
 
     private bool IsFeed(SourceItem source) =>
         Path.GetRelativePath(Path.Combine(layout.Root, FeedFolder.Name), source.GetValueAsPath()) == ".";

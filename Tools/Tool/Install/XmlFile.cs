@@ -1,55 +1,42 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
 using MemTrace.Tool.Projects;
+using LoadOptions = System.Xml.Linq.LoadOptions;
 
 namespace MemTrace.Tool.Install;
 
-/// <summary>Adds elements to an XML file, and keeps its other bytes: comments, layout, line endings and encoding.</summary>
-/// <remarks>An XML writer would normalize the user's text, so the parser only finds the positions.</remarks>
-internal sealed partial class XmlFile
+/// <summary>Adds elements to an XML file, and keeps the rest of its text.</summary>
+/// <remarks>
+/// The parser only finds the positions. Even with white space preserved, an XML writer would change the user's lines: it joins
+/// attributes, replaces quotes and entities, and adds a space to <c>/&gt;</c>.
+/// </remarks>
+internal sealed partial class XmlFile(UserFile file)
 {
-    private readonly string _path;
-    private readonly Encoding _encoding;
-    private readonly byte[] _byteOrderMark;
-    private string _text;
+    private string _text = file.Text;
 
-    private XmlFile(string path, byte[] content)
-    {
-        _path = path;
-        _encoding = EncodingOf(content);
-        _byteOrderMark = content.AsSpan().StartsWith(_encoding.Preamble) ? _encoding.GetPreamble() : [];
-        _text = _encoding.GetString(content.AsSpan(_byteOrderMark.Length));
-    }
+    public FileChange Change => file.ChangeTo(_text);
 
     /// <exception cref="BadInputException">The file is not XML.</exception>
-    public XElement Root
+    private XElement Root
     {
         get
         {
             try
             {
-                return XElement.Parse(_text, System.Xml.Linq.LoadOptions.SetLineInfo);
+                return XDocument.Parse(_text, LoadOptions.SetLineInfo | LoadOptions.PreserveWhitespace).Root!;
             }
             catch (XmlException failure)
             {
-                throw new BadInputException($"Cannot read '{_path}'. {failure.Message}");
+                throw new BadInputException($"Cannot read '{file.Path}'. {failure.Message}");
             }
         }
     }
 
-    public FileChange Change => new(_path, [.. _byteOrderMark, .. _encoding.GetBytes(_text)], _encoding);
-
-    private string NewLine => _text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
-
     private string Indentation => FirstIndentation().Match(_text) is { Success: true } first ? first.Value : "  ";
 
-    /// <param name="path">The file.</param>
-    /// <param name="initialText">Its text if it does not exist.</param>
-    public static XmlFile Open(string path, string initialText = "") =>
-        new(path, File.Exists(path) ? InputFile.ReadBytes(path) : Encoding.UTF8.GetBytes(initialText));
+    /// <inheritdoc cref="UserFile.Read"/>
+    public static XmlFile Open(string path, string initialText = "") => new(UserFile.Read(path, initialText));
 
     /// <summary>The elements with that name at any depth. Old project files have a namespace.</summary>
     public IEnumerable<XElement> Elements(string name) =>
@@ -67,69 +54,37 @@ internal sealed partial class XmlFile
             Append(new(section, child));
     }
 
-    /// <summary>Replaces the content of an element that has an end tag.</summary>
-    public void SetValue(XElement element, string value) =>
-        _text = _text[..EndOfStartTag(element)] + new XText(value) + _text[StartOfEndTag(element)..];
-
-    /// <summary>Latin-1 has one character for each byte, so it keeps the bytes of any code page.</summary>
-    private static Encoding EncodingOf(byte[] content) =>
-        content.AsSpan().StartsWith(Encoding.Unicode.Preamble) ? Encoding.Unicode
-        : content.AsSpan().StartsWith(Encoding.BigEndianUnicode.Preamble) ? Encoding.BigEndianUnicode
-        : Utf8.IsValid(content) ? Encoding.UTF8
-        : Encoding.Latin1;
+    /// <summary>Replaces the text of an element that has an end tag.</summary>
+    public void SetValue(XElement element, string value)
+    {
+        var end = EndOf(element);
+        _text = _text[..(_text.LastIndexOf('>', end) + 1)] + new XText(value) + _text[end..];
+    }
 
     private void AppendTo(XElement parent, XElement child)
     {
-        var outer = string.Concat(parent.Ancestors().Select(_ => Indentation));
-        var lines = string.Concat(LinesOf(child).Select(line => outer + Indentation + line + NewLine));
-        if (parent.IsEmpty)
-        {
-            var end = EndOfStartTag(parent);
-            var opening = _text[..(end - "/>".Length)].TrimEnd();
-            _text = $"{opening}>{NewLine}{lines}{outer}</{parent.Name.LocalName}>{_text[end..]}";
-            return;
-        }
+        var (outer, newLine) = (string.Concat(parent.Ancestors().Select(_ => Indentation)), file.NewLine);
+        var indented = Level().Replace(child.ToString().ReplaceLineEndings("\n"), Indentation).Split('\n');
+        var lines = string.Concat(indented.Select(line => outer + Indentation + line + newLine));
 
-        var endTag = StartOfEndTag(parent);
-        var before = _text[..endTag].TrimEnd(' ', '\t');
-        var isOnOwnLine = before.EndsWith('\n');
-        _text = isOnOwnLine ? _text.Insert(before.Length, lines) : _text.Insert(endTag, NewLine + lines + outer);
+        var end = EndOf(parent);
+        var before = _text[..end].TrimEnd(' ', '\t');
+        _text =
+            parent.IsEmpty ? $"{before}>{newLine}{lines}{outer}</{parent.Name.LocalName}{_text[(end + 1)..]}"
+            : before.EndsWith('\n') ? _text.Insert(before.Length, lines)
+            : _text.Insert(end, newLine + lines + outer);
     }
 
-    private string[] LinesOf(XElement element)
+    /// <summary>Where its end tag or its <c>/&gt;</c> starts. A node knows only its own start, so this searches back from the next one.</summary>
+    private int EndOf(XElement element)
     {
-        var text = new StringBuilder();
-        var settings = new XmlWriterSettings
-        {
-            OmitXmlDeclaration = true,
-            Indent = true,
-            IndentChars = Indentation,
-            NewLineChars = "\n",
-        };
-        using (var writer = XmlWriter.Create(text, settings))
-            element.WriteTo(writer);
-        return text.ToString().Split('\n');
+        var next =
+            element.NextNode is IXmlLineInfo node
+                ? LineStart().Matches(_text)[node.LineNumber - 1].Index + node.LinePosition - 1
+            : element.Parent is { } parent ? EndOf(parent)
+            : _text.Length;
+        return _text.AsSpan(0, next).LastIndexOf(element.IsEmpty ? "/>" : "</");
     }
-
-    private int EndOfStartTag(XElement element)
-    {
-        var rest = RestOfTag().Match(_text, OffsetOf(element));
-        return rest.Index + rest.Length;
-    }
-
-    /// <summary>An <see cref="XElement"/> knows only where it starts.</summary>
-    private int StartOfEndTag(XElement element)
-    {
-        using var reader = XmlReader.Create(new StringReader(_text), new() { DtdProcessing = DtdProcessing.Ignore });
-        var (position, start, depth) = ((IXmlLineInfo)reader, OffsetOf(element), element.Ancestors().Count());
-        do reader.Read();
-        while (reader.NodeType != XmlNodeType.EndElement || reader.Depth != depth || OffsetOf(position) < start);
-        return OffsetOf(position) - "</".Length;
-    }
-
-    /// <summary>The position of a tag is that of its name.</summary>
-    private int OffsetOf(IXmlLineInfo position) =>
-        LineStart().Matches(_text)[position.LineNumber - 1].Index + position.LinePosition - 1;
 
     [GeneratedRegex(@"\A|(?<=\n|\r(?!\n))")]
     private static partial Regex LineStart();
@@ -137,7 +92,7 @@ internal sealed partial class XmlFile
     [GeneratedRegex(@"(?<=\n)[ \t]+(?=<)")]
     private static partial Regex FirstIndentation();
 
-    /// <summary>The value of an attribute may have a <c>&gt;</c>.</summary>
-    [GeneratedRegex("""\G([^"'>]|"[^"]*"|'[^']*')*>""")]
-    private static partial Regex RestOfTag();
+    /// <summary>One level of the indentation that <see cref="XElement"/> writes.</summary>
+    [GeneratedRegex(@"(?<=\n *)  ")]
+    private static partial Regex Level();
 }

@@ -46,17 +46,11 @@ internal static class IgnoredInput
                 + "To include a project, set <IsTestProject>false</IsTestProject> in it.";
     }
 
-    private static IEnumerable<string> FoldersBetween(string project, string solutionFolder)
-    {
-        var prefix = solutionFolder + Path.DirectorySeparatorChar;
-        for (
-            var folder = Path.GetDirectoryName(project);
-            folder?.StartsWith(prefix, StringComparison.Ordinal) == true;
-            folder = Path.GetDirectoryName(folder)
-        )
-            yield return folder;
-        yield return solutionFolder;
-    }
+    private static IEnumerable<string> FoldersBetween(string project, string solutionFolder) =>
+        Folders
+            .UpFrom(Path.GetDirectoryName(project))
+            .TakeWhile(folder => Folders.Contains(solutionFolder, folder))
+            .Append(solutionFolder);
 
     private static string NameOf(LoadedProject project) => Path.GetFileNameWithoutExtension(project.Path);
 }

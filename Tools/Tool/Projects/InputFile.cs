@@ -26,6 +26,12 @@ internal static class InputFile
     public static string CauseOf(Exception failure, string path) =>
         Directory.Exists(path) ? "It is a folder. Name a file." : failure.Message;
 
+    /// <summary>The full path of the file itself, behind any symbolic links.</summary>
+    public static string TargetOf(string path) =>
+        new FileInfo(path) is { LinkTarget: not null } link
+            ? link.ResolveLinkTarget(returnFinalTarget: true)!.FullName
+            : Path.GetFullPath(path);
+
     public static bool IsProject(string path) => Path.GetExtension(path).ToLowerInvariant() is ".csproj";
 
     public static bool IsSolution(string path) =>

@@ -9,7 +9,7 @@ namespace MemTrace.Tool.Projects;
 /// <summary>Reads from a project file and its folder what MSBuild has failed to supply. It ignores conditions and imports.</summary>
 internal static class ProjectText
 {
-    private const string ImplicitUsings = """
+    public const string ImplicitUsings = """
         global using System;
         global using System.Collections.Generic;
         global using System.IO;

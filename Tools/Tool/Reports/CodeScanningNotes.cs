@@ -9,14 +9,9 @@ internal static class CodeScanningNotes
 
     public static IEnumerable<string> For(SolutionResult result, bool listsUndecided, bool isRootChosen)
     {
-        if (!isRootChosen && RepositoryAround(result.Folder) is { } root && root != result.Folder)
+        if (!isRootChosen && Folders.RepositoryOf(result.Folder) is { } root && root != result.Folder)
             yield return $"Paths are relative to the solution. For GitHub's code scanning, add --source-root \"{root}\".";
         if (result.Shown(listsUndecided).Count is > MaxShownResults and var count)
             yield return $"The log has {count} results, and GitHub shows only {MaxShownResults}. Use --project or a baseline.";
     }
-
-    private static string? RepositoryAround(string? folder) =>
-        folder is null || Path.Exists(Path.Combine(folder, ".git"))
-            ? folder
-            : RepositoryAround(Path.GetDirectoryName(folder));
 }

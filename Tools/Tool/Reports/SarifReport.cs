@@ -1,11 +1,11 @@
 using System.Globalization;
-using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Install;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Reports;
@@ -37,9 +37,6 @@ internal sealed class SarifReport(SolutionResult result)
 
     public void Write(bool listsUndecided, TextWriter output)
     {
-        var version = typeof(SarifReport)
-            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
-            .InformationalVersion;
         var run = new
         {
             tool = new
@@ -47,7 +44,7 @@ internal sealed class SarifReport(SolutionResult result)
                 driver = new
                 {
                     name = "MemTrace",
-                    semanticVersion = version.Split('+')[0],
+                    semanticVersion = ToolPackages.Version,
                     rules = s_rules.Select(RuleOf),
                 },
             },

@@ -137,7 +137,7 @@ internal sealed class TestReport(SolutionResult result, SanitizedRun run, TextWr
 
     private string PositionOf(PoolSite? site) =>
         site is { File: [_, ..] file }
-            ? $"{Path.GetRelativePath(result.Folder, file).Replace(Path.DirectorySeparatorChar, '/')}({site.Line},{site.Column})"
+            ? $"{Folders.Relative(result.Folder, file)}({site.Line},{site.Column})"
             : $"({site?.Method})";
 
     private void Section(string title, IEnumerable<string> lines)

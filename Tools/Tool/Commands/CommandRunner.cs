@@ -1,8 +1,9 @@
 using System.CommandLine;
+using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using MemTrace.Analyzers.Contracts.Lookup;
+using MemTrace.Tool.Projects;
 
-namespace MemTrace.Tool.Projects;
+namespace MemTrace.Tool.Commands;
 
 /// <summary>Runs a command line, and shows bad input as a message without a stack trace.</summary>
 /// <param name="usage">The line before the errors of a command line that cannot be parsed. A subcommand gets its own.</param>
@@ -12,18 +13,17 @@ internal sealed class CommandRunner(string usage)
     {
         try
         {
-            var parsed = command.Parse(args);
-            if (UnknownOption(parsed) is { } unknown)
-                throw new BadInputException(
-                    $"{UsageOf(parsed)}\n'{unknown}' is not an option.{Suggestion(unknown, parsed)}"
-                );
-            if (parsed.Errors.Count > 0)
-                throw new BadInputException(
-                    string.Join('\n', [UsageOf(parsed), .. parsed.Errors.Select(Describe).Distinct()])
-                        + parsed
-                            .UnmatchedTokens.Select(word => Suggestion(word, parsed))
-                            .FirstOrDefault(text => text is not "")
-                );
+            var parsed = WithUnknownOptionLast(command.Parse(args));
+            if (parsed.Action is ParseErrorAction hints)
+            {
+                error.WriteLine(string.Join('\n', [UsageOf(parsed), .. parsed.Errors.Select(Describe).Distinct()]));
+
+                // The parser writes its errors to the second stream, and similar names to the first.
+                hints.ShowHelp = false;
+                parsed.Invoke(new() { Output = error, Error = TextWriter.Null });
+                return ExitCode.NotChecked;
+            }
+
             return await parsed.InvokeAsync(
                 new()
                 {
@@ -41,30 +41,20 @@ internal sealed class CommandRunner(string usage)
         }
     }
 
-    /// <summary>The parser takes an unknown option for an argument, and then blames the real argument that follows.</summary>
-    private static string? UnknownOption(ParseResult parsed) =>
-        parsed
+    /// <summary>
+    /// The parser takes an unknown option for an argument, and then blames the real argument that follows. It rejects the
+    /// option itself once all arguments have a value.
+    /// </summary>
+    private static ParseResult WithUnknownOptionLast(ParseResult parsed)
+    {
+        var (root, chosen) = (parsed.RootCommandResult.Command, parsed.CommandResult.Command);
+        var unknown = parsed
             .CommandResult.Children.OfType<ArgumentResult>()
             .SelectMany(argument => argument.Tokens)
-            .Select(token => token.Value)
-            .FirstOrDefault(word => word.StartsWith('-') && !Path.Exists(word));
-
-    /// <summary>A question that names the nearest command or option. Empty if none is near.</summary>
-    private static string Suggestion(string word, ParseResult parsed)
-    {
-        const int MaxSlips = 2;
-        var command = parsed.CommandResult.Command;
-        var written = word.Split('=', ':')[0].TrimStart('-');
-        var near =
-            from name in command
-                .Subcommands.Concat<Symbol>(command.Options)
-                .Select(symbol => symbol.Name)
-                .Append("--help")
-            let distance = Typos.Distance(written, name.TrimStart('-'))
-            where distance <= Math.Min(MaxSlips, written.Length / 2)
-            orderby distance
-            select $" Did you mean '{name}'?";
-        return near.FirstOrDefault("");
+            .FirstOrDefault(word => word.Value.StartsWith('-') && !Path.Exists(word.Value));
+        return unknown is null
+            ? parsed
+            : root.Parse([chosen.Name, .. chosen.Arguments.Select(_ => "."), unknown.Value]);
     }
 
     /// <summary>The parser's message for a wrong value does not name its option.</summary>

@@ -1,6 +1,7 @@
 using System.CommandLine;
+using MemTrace.Tool.Projects;
 
-namespace MemTrace.Tool.Projects;
+namespace MemTrace.Tool.Commands;
 
 /// <summary>The options that add to a project's own settings.</summary>
 internal sealed class SettingsOptions
