@@ -190,6 +190,19 @@ public sealed class SolutionHolderTests : IDisposable
             CheckedSources.TextOf(output => HolderSection.Of(Siblings(sent)).WriteNamed("Sink._last", output))
         );
 
+    [Theory]
+    [InlineData("cache.Get(1).Data", "Sink._last", false)]
+    [InlineData("cache.Get(1).Data", "Sink._missing", false)]
+    [InlineData("new byte[8]", "Sink._last", true)]
+    public void Explain_SearchesMinorHolders_OnlyForAFieldThatTheCheckLacks(string sent, string name, bool searches)
+    {
+        var section = HolderSection.Of(Siblings(sent));
+
+        section.WriteNamed(name, TextWriter.Null);
+
+        Assert.Equal(searches, section.All.HasRun);
+    }
+
     [Fact]
     public void Explain_GivesTheStateTheReasonAndTheChain() =>
         Assert.Equal(

@@ -39,7 +39,7 @@ internal static class ExplainCommand
 
         var holders = HolderSection.Of(projects);
         var hasField =
-            holders.WriteNamed(name, output) || (explanations is [] && FieldSection.Write(holders.Found, name, output));
+            holders.WriteNamed(name, output) || (explanations is [] && FieldSection.Write(holders.All, name, output));
         explanations.ForEach(explanation => explanation.Write(holders, output));
         output.Write(costs);
         if (failedLoad is not null)

@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
@@ -12,20 +11,18 @@ namespace MemTrace.Tool.Explain;
 internal static class FieldSection
 {
     /// <summary>Prints the fields with the name. Returns whether there is one.</summary>
-    public static bool Write(HolderFindings found, string name, TextWriter output)
+    public static bool Write(AllHolders all, string name, TextWriter output)
     {
-        var states = new Lazy<FieldStates>(() => new(MapBuilder.Of(found), found.NewGraph(default)));
-        List<string> answers =
-        [
-            .. from project in found.Projects.Projects
-            from field in PlaceSymbols.FieldsIn(project)
-            where NamedMembers.Matches(field, field.Name, name)
-            let answer = project.ContractOf(field).Counts
+        var states = new Lazy<FieldStates>(() => new(MapBuilder.Of(all), all.Found.NewGraph(default)));
+        List<string> answers = [];
+        foreach (var (project, field) in NamedMembers.FieldsIn(all.Found.Projects, name))
+        {
+            var answer = project.ContractOf(field).Counts
                 ? "It is a counter. It is checked in the methods that change it or its collections."
-                : Describe(states.Value.Of(field))
-            from line in UsersOf(field, project.Compilation).Prepend($"'{MemberWords.Of(field)}': {answer}")
-            select line,
-        ];
+                : Describe(states.Value.Of(field));
+            answers.AddRange([$"'{MemberWords.Of(field)}': {answer}", .. UsersOf(field, project.Compilation)]);
+        }
+
         output.WriteSection("Answer", answers);
         return answers.Count > 0;
     }

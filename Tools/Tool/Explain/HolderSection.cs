@@ -9,36 +9,40 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Explain;
 
 /// <summary>Prints the state of a holder and the reason for it, with the chain of each store.</summary>
-/// <param name="found">The analysis.</param>
-/// <param name="holders">Those of the whole solution.</param>
-/// <param name="failure">Why holders are missing. Null if the analysis has not failed.</param>
-internal sealed class HolderSection(HolderFindings found, IReadOnlyList<Holder> holders, string? failure)
+/// <param name="all">The holders of the whole solution.</param>
+internal sealed class HolderSection(AllHolders all)
 {
-    public HolderFindings Found => found;
+    public AllHolders All => all;
 
-    private IEnumerable<string> Warning => failure is null ? [] : [$"Holders may be missing: {failure}."];
-
-    public static HolderSection Of(IEnumerable<LoadedProject> projects)
-    {
-        var found = SolutionHolders.Analyze([.. projects]);
-        return new(found, AllHolders.Of(found, out var failure), failure);
-    }
+    public static HolderSection Of(IEnumerable<LoadedProject> projects) =>
+        new(new(SolutionHolders.Analyze([.. projects])));
 
     /// <summary>Prints the fields with the name. Returns whether there is one.</summary>
     public bool WriteNamed(string name, TextWriter output)
     {
-        var named = holders
-            .Where(holder => holder.Kind == HolderKind.Field)
-            .Where(holder => NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name))
-            .SelectMany(holder => Describe(holder, holder.Stores))
-            .ToList();
-        output.WriteSection("Holders", [.. named, .. Warning]);
+        var fields = NamedMembers.FieldsIn(all.Found.Projects, name).Select(pair => pair.Field).ToList();
+        if (fields is [])
+            return false;
+
+        // The search for minor holders adds nothing to a field that the check has found.
+        var (named, failure) = (NamedIn(all.Found.Holders), all.Found.Failure);
+        if (fields.Except(named.Select(holder => holder.Symbol), SymbolEqualityComparer.Default).Any())
+            (named, failure) = (NamedIn(all.Holders), all.Failure);
+
+        Write(named.SelectMany(holder => Describe(holder, holder.Stores)), failure, output);
         return named.Count > 0;
+
+        List<Holder> NamedIn(IEnumerable<Holder> holders) =>
+            [
+                .. holders.Where(holder =>
+                    holder.Kind == HolderKind.Field && NamedMembers.Matches(holder.Symbol, holder.Symbol.Name, name)
+                ),
+            ];
     }
 
     /// <summary>Prints the holders whose bytes pass the method.</summary>
     public void WriteFor(SyntaxNode method, TextWriter output) =>
-        output.WriteSection("Holders", StoresThrough(method).SelectMany(stores => Describe(stores.Key, stores)));
+        Write(StoresThrough(method).SelectMany(stores => Describe(stores.Key, stores)), all.Failure, output);
 
     /// <summary>One line for each of those holders, with the worst store.</summary>
     public IEnumerable<string> SummaryFor(SyntaxNode method) =>
@@ -46,14 +50,17 @@ internal sealed class HolderSection(HolderFindings found, IReadOnlyList<Holder> 
         let worst = stores.MaxBy(store => store.Verdict.State)!.Verdict
         select $"{HolderDiagnostic.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.{RuleAt(stores.Key)}";
 
+    private static void Write(IEnumerable<string> lines, string? failure, TextWriter output) =>
+        output.WriteSection("Holders", failure is null ? lines : lines.Append($"Holders may be missing: {failure}."));
+
     private string RuleAt(Holder holder) =>
-        found.For([holder], default).FirstOrDefault() is { } finding
+        all.Found.For([holder], default).FirstOrDefault() is { } finding
             ? $" A build shows {finding.Id} in line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}."
             : "";
 
     /// <summary>The worst holders come first.</summary>
     private IEnumerable<IGrouping<Holder, HolderStore>> StoresThrough(SyntaxNode method) =>
-        from holder in holders
+        from holder in all.Holders
         from store in holder.Stores
         where store.Steps.Any(step => method.Contains(step.Syntax))
         group store by holder into stores

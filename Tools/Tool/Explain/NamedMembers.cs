@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -16,6 +18,13 @@ internal static class NamedMembers
         let method = MethodOf(model, node)
         where method is not null
         select (node, method);
+
+    /// <summary>The fields, automatic properties and captured parameters with the name.</summary>
+    public static IEnumerable<(SourceProject Project, ISymbol Field)> FieldsIn(LinkedProjects linked, string name) =>
+        from project in linked.Projects
+        from field in PlaceSymbols.FieldsIn(project)
+        where Matches(field, field.Name, name)
+        select (project, field);
 
     /// <summary>Whether the name is that of the member, with any number of the types and namespaces around it.</summary>
     public static bool Matches(IMethodSymbol method, string name) =>

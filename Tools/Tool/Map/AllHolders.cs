@@ -13,21 +13,30 @@ namespace MemTrace.Tool.Map;
 /// Minor flows share the limits of the analysis, so a run that follows them ends other flows at other places. It must not decide
 /// what is uncounted or undecided, or the map would disagree with the check.
 /// </remarks>
-internal static class AllHolders
+/// <param name="found">The result of a run without minor flows.</param>
+internal sealed class AllHolders(HolderFindings found)
 {
-    /// <param name="found">The result of a run without minor flows.</param>
-    /// <param name="failure">Why holders are missing. Null if no run has failed.</param>
-    public static ImmutableArray<Holder> Of(HolderFindings found, out string? failure)
+    private readonly Lazy<(ImmutableArray<Holder> Holders, string? Failure)> _withMinor = new(() => Run(found));
+
+    public HolderFindings Found => found;
+
+    /// <summary>The first use costs another analysis of the solution.</summary>
+    public ImmutableArray<Holder> Holders => _withMinor.Value.Holders;
+
+    /// <summary>Why holders are missing. Null if no run has failed. It needs that analysis too.</summary>
+    public string? Failure => _withMinor.Value.Failure;
+
+    /// <summary>Whether that analysis has run.</summary>
+    public bool HasRun => _withMinor.IsValueCreated;
+
+    private static (ImmutableArray<Holder>, string?) Run(HolderFindings found)
     {
         ImmutableArray<Holder> withMinor = [];
-        failure = found.Failure
+        var failure = found.Failure
             ?? Failures.Catch(() => withMinor = HolderAnalysis.Run(found.NewGraph(default), listsMinor: true));
         var known = found.Holders.Select(PlaceOf).ToHashSet();
-        return
-        [
-            .. found.Holders,
-            .. withMinor.Where(holder => holder.State <= HolderState.Counted && !known.Contains(PlaceOf(holder))),
-        ];
+        var added = withMinor.Where(holder => holder.State <= HolderState.Counted && !known.Contains(PlaceOf(holder)));
+        return ([.. found.Holders, .. added], failure);
     }
 
     private static (HolderKind, Location) PlaceOf(Holder holder) => (holder.Kind, holder.Location);

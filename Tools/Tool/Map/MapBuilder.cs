@@ -25,7 +25,7 @@ internal static class MapBuilder
     {
         var input = MapInput.Of(solution.Targets);
         found = SolutionHolders.Analyze(input.Projects);
-        var map = Of(found, name, folder, [.. input.Projects.SelectMany(ProjectCaches.Sources)]);
+        var map = Of(new(found), name, folder, [.. input.Projects.SelectMany(ProjectCaches.Sources)]);
         string[] advice = map is { Caches: [], IsComplete: true } ? [.. input.ProposalNotes, NoCache] : [];
         return map with
         {
@@ -36,14 +36,9 @@ internal static class MapBuilder
     }
 
     /// <summary>Each of the <paramref name="checkedSources"/> puts its cache on the map, also without a holder.</summary>
-    public static MemoryMap Of(
-        HolderFindings found,
-        string name = "",
-        string folder = "",
-        params ISymbol[] checkedSources
-    )
+    public static MemoryMap Of(AllHolders all, string name = "", string folder = "", params ISymbol[] checkedSources)
     {
-        var (linked, holders) = (found.Projects, AllHolders.Of(found, out var failure));
+        var (found, linked, holders, failure) = (all.Found, all.Found.Projects, all.Holders, all.Failure);
         var collections = new CollectionFindings(found, linked.Projects, default);
         var caches = CachesOf(linked, holders, checkedSources, new(found))
             .OrderByDescending(cache => cache.Holders.Count(holder => holder.State == MapState.Uncounted))

@@ -15,7 +15,7 @@ internal sealed class FieldCoverage
     public FieldCoverage(HolderFindings found)
     {
         var graph = found.NewGraph(default);
-        _states = new(MapBuilder.Of(found), graph);
+        _states = new(MapBuilder.Of(new(found)), graph);
         (_traceInputs, _pins) = (new(graph), new(graph));
     }
 
