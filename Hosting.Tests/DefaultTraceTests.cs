@@ -1,5 +1,5 @@
-using System.Threading.Channels;
 using System.Text.Json.Nodes;
+using System.Threading.Channels;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting.Tests;
@@ -92,5 +92,31 @@ public sealed class DefaultTraceTests : HostTest
         MemoryRecount recount = MemoryTrace.Default.Recount(App.Services, watched, leaked);
         string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message;
         Assert.Matches(@"^20,\d{3} bytes are not counted", message);
+    }
+
+    [Fact]
+    public async Task GrowthOnTheDefaultTrace_FindsALostReleaseOfItsOwnHost_AndOfNoOther()
+    {
+        Builder.Services.AddTracedMemoryCache();
+        await StartAsync();
+        IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
+        long gauged = 0;
+        using IDisposable gauge = Root.Gauge(this, _ => gauged);
+
+        MemoryGrowth own = MemoryTrace.Default.MeasureGrowth(Work, App.Services);
+        MemoryGrowth other = MemoryTrace.Default.MeasureGrowth(Work, new object());
+        MemoryGrowth filling = MemoryTrace.Default.MeasureGrowth(
+            () => cache.Set(new object(), new byte[9000]),
+            App.Services
+        );
+
+        Assert.Equal((5700, 0), (own.DriftBytesPerRun, other.DriftBytesPerRun));
+        filling.Without("MemoryCache").ThrowIfGrowing();
+
+        void Work()
+        {
+            Root.Child("uploads").Add(5000);
+            gauged += 700;
+        }
     }
 }

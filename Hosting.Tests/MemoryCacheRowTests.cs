@@ -24,7 +24,17 @@ public sealed class MemoryCacheRowTests : HostTest
         );
     }
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 12)];
+    [Fact]
+    public void TracedCache_NeedsNoHost()
+    {
+        using ServiceProvider services = new ServiceCollection().AddTracedMemoryCache().BuildServiceProvider();
+
+        services.GetRequiredService<IMemoryCache>().Set(1, new byte[10_000]);
+
+        Assert.InRange(services.GetRequiredService<MemoryTrace>().TotalBytes, 10_000, 11_000);
+    }
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 10)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -37,6 +47,7 @@ public sealed class MemoryCacheRowTests : HostTest
         Func<object>[] values =
         [
             () => new byte[1000],
+            () => new byte[30_000],
             () => new List<string> { new('x', 100) },
             () => new Lazy<byte[]>(() => new byte[1000]),
             () => new TaskCompletionSource<byte[]>().Task,

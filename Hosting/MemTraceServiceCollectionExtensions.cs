@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using MemTrace;
 using MemTrace.Hosting;
 using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
@@ -27,11 +28,8 @@ public static class MemTraceServiceCollectionExtensions
         ArgumentNullException.ThrowIfNull(services);
         if (!services.Any(service => service.ServiceType == typeof(RootTrace)))
         {
-            // The hosted service validates the options at startup by reading them. ValidateOnStart would also validate
-            // them at each reload of the configuration, and throw from there.
-            services
-                .AddOptions<MemTraceOptions>()
-                .BindConfiguration("MemTrace", binder => binder.ErrorOnUnknownConfiguration = true);
+            // The hosted service validates the options at startup by reading them.
+            services.AddOptions<MemTraceOptions>().Configure<IServiceProvider>(BindConfiguration);
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
@@ -86,6 +84,13 @@ public static class MemTraceServiceCollectionExtensions
             .ValidateOnStart();
         return configure is null ? services : services.Configure(configure);
     }
+
+    // A test's own container may have no configuration.
+    private static void BindConfiguration(MemTraceOptions options, IServiceProvider services) =>
+        services
+            .GetService<IConfiguration>()
+            ?.GetSection("MemTrace")
+            .Bind(options, binder => binder.ErrorOnUnknownConfiguration = true);
 
     private static bool IsCustomMemoryCache(ServiceDescriptor service) =>
         service.ServiceType == typeof(IMemoryCache)

@@ -94,7 +94,7 @@ public sealed partial class GuideTests(InstalledTool tool)
         CopyExample("TileServer");
         await NameCacheAsync();
 
-        Assert.Matches($"(?s)--write-baseline.*{Gate}.*Recount.*WatchesServices", await RunAsync(0, Init));
+        Assert.Matches($"(?s)--write-baseline.*{Gate}.*leak in a test.*guard a host", await RunAsync(0, Init));
         Assert.Contains(Block(SettingUp, 1), Read("Tiles/MemTrace.Annotations.txt"));
         await FailAndPassGateAsync();
 

@@ -42,6 +42,19 @@ public sealed class DriftTests : MeasuringTest
         Assert.InRange(Root.Repeat(() => Root.Add(random.Next(500, 1500)), _broker).DriftBytesPerRun, 900, 1100);
     }
 
+    public static TheoryData<int> Periods => [.. Enumerable.Range(1, 30)];
+
+    [Theory]
+    [MemberData(nameof(Periods))]
+    public void ReleaseThatIsLostOnlyInSomeRuns_IsFound(int period)
+    {
+        int run = new Random(period).Next(period);
+
+        MemoryGrowth growth = Root.Repeat(() => Root.Add(++run % period == 0 ? 5000 : 0), _broker);
+
+        Assert.InRange(growth.DriftBytesPerRun, 5000.0 / period / 2, 5000.0 / period * 2);
+    }
+
     [Fact]
     public void ExactCountThatRisesByChance_IsNoDrift()
     {

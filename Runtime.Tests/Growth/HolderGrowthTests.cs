@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Collections;
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Threading.Channels;
 using MemTrace.Tests.Measuring;
@@ -36,6 +37,26 @@ public sealed class HolderGrowthTests : MeasuringTest
     public static TheoryData<string> Collections => [.. s_collections.Keys];
 
     public static TheoryData<string> DoubleNames => [.. Doubles.ByName.Keys];
+
+    [Fact]
+    public void WeakTable_GrowsOnlyIfItsKeysLive()
+    {
+        ConditionalWeakTable<object, byte[]> table = [];
+        List<object> keysOutsideTheRoots = [];
+
+        Assert.Null(Root.MeasureGrowth(() => Add(new object()), table).Failure());
+        Assert.Contains(
+            "1 Byte[]",
+            Root.MeasureGrowth(() => keysOutsideTheRoots.Add(Add(new object())), table).Failure()
+        );
+        GC.KeepAlive(keysOutsideTheRoots);
+
+        object Add(object key)
+        {
+            table.Add(key, new byte[100]);
+            return key;
+        }
+    }
 
     [Fact]
     public void Message_HasTheRow_ItsBytes_AndItsNewObjects()

@@ -2,7 +2,7 @@ namespace MemTrace.Tests.Growth;
 
 internal static class Repetition
 {
-    /// <summary>Measures as the public methods do, without their pauses.</summary>
+    /// <summary>Measures as the public methods do, without their pauses and their collection.</summary>
     public static MemoryGrowth Repeat(this MemoryTrace trace, Action work, params object[] roots) =>
         trace.RepeatWithPauses(work, _ => { }, roots);
 
@@ -12,7 +12,7 @@ internal static class Repetition
         Action work,
         Action<TimeSpan> pause,
         object[] roots
-    ) => new GrowthMeasurement(trace, GrowthMeasurement.DefaultRuns, roots).Run(work, pause);
+    ) => new GrowthMeasurement(trace, GrowthMeasurement.DefaultRuns, roots) { Collect = () => { } }.Run(work, pause);
 
     /// <summary>Null if the assertion passes.</summary>
     public static string? Failure(this MemoryGrowth growth) =>

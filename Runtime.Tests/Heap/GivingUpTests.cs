@@ -58,6 +58,24 @@ public sealed class GivingUpTests : MeasuringTest
     }
 
     [Fact]
+    public void ReadingThatGivesUp_SaysSo_AlsoAfterEarlierRootsHaveEnded()
+    {
+        var heap = new SimulatedHeap(limitBytes: 100_000_000);
+        heap.Keep(100_000_000 - 20_000);
+        MemoryTrace root = new ManualTimers { Heap = heap }.NewRoot();
+        object[] items = [.. Enumerable.Range(0, 100_000).Select(_ => new object())];
+
+        for (int attempt = 0; attempt < 2; attempt++)
+        {
+            using IDisposable watch = root.WatchAll([items]);
+            root.Measure();
+            Assert.Equal((true, 1), (root.LastRecount!.IsIncomplete, root.LastRecount.RootCount));
+        }
+
+        GC.KeepAlive(items);
+    }
+
+    [Fact]
     public void FirstReadingThatGivesUp_HasNoRows_AndDoesNotPassForZero()
     {
         object?[] pages = Pages(8000);

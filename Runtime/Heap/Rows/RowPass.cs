@@ -265,7 +265,7 @@ internal sealed class RowPass : IReferenceVisitor
             return _walk.Mark(value) ? type : null;
 
         var site = new Site(_region, _parent);
-        if (type is null or { Facts.Role: ObjectRole.Stop } || _rules.TryDecline(value, type.Facts, site))
+        if (type is null or { IsSkipped: true } || _rules.TryDecline(value, type.Facts, site))
             return null;
 
         type.IsInCache |= _turns.Current == Turn.Caches || _region.Turn == Turn.Caches;

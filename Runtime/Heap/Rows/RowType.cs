@@ -1,15 +1,18 @@
 namespace MemTrace;
 
 /// <summary>What one recount has found out about a class. Not thread-safe.</summary>
-internal sealed class RowType(TypeFacts facts)
+internal sealed class RowType(TypeFacts facts, bool isSkipped)
 {
     public TypeFacts Facts { get; } = facts;
+
+    /// <summary>Whether its objects are neither counted nor entered.</summary>
+    public bool IsSkipped { get; } = isSkipped;
 
     /// <summary>Null unless it is a collection, and the recount takes a census.</summary>
     public SpareCapacity? Spare { get; init; }
 
     /// <summary>Whether its objects always belong to the region that reaches them first, as most do.</summary>
-    public bool IsPlain { get; } = facts is { Role: ObjectRole.Plain, Holder: null, DoubleName: null };
+    public bool IsPlain { get; } = !isSkipped && facts is { Role: ObjectRole.Plain, Holder: null, DoubleName: null };
 
     /// <summary>True until the objects that were met show that the class is data.</summary>
     public bool IsLongLived { get; private set; } = facts.Holder is not null;

@@ -73,6 +73,7 @@ internal sealed class Survey
     {
         _hasMetDouble |= facts.DoubleName is not null;
         _hasMetProgram |= facts.IsOfProgram;
-        return new RowType(facts) { Spare = _takesCensus ? SpareCapacity.Of(facts.Type) : null };
+        bool isSkipped = facts.Role == ObjectRole.Stop || (_takesCensus && ObjectRoles.IsBookkeeping(facts.Type));
+        return new RowType(facts, isSkipped) { Spare = _takesCensus ? SpareCapacity.Of(facts.Type) : null };
     }
 }

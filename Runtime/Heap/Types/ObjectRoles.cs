@@ -12,8 +12,15 @@ namespace MemTrace;
 /// <summary>The one table of where walks stop, and of what a recount leaves for later.</summary>
 internal static class ObjectRoles
 {
-    // It gets a sample each second, which would look like a leak in any work that takes a few seconds.
-    private const string HistoryOfPage = "MemTrace.Hosting.MemoryHistory";
+    // These fill with the time, or drop what is dead only in batches. Some names are internal to .NET. A test for each fails if it changes.
+    private static readonly string[] s_bookkeeping =
+    [
+        "System.Runtime.CompilerServices.ConditionalWeakTable`2+Container",
+        "MemTrace.Hosting.MemoryHistory",
+        "MemTrace.Hosting.MemoryCacheLedger",
+        "MemTrace.Hosting.EntryCharger",
+        "MemTrace.Hosting.EntrySizer",
+    ];
 
     // A generic definition fits all its instances. The first role that fits, other than Plain, is the type's.
     private static readonly Row[] s_rows =
@@ -62,12 +69,13 @@ internal static class ObjectRoles
     /// <summary>Whether the walk of a watched field stops at the type's objects.</summary>
     public static bool EndsWatch(Type type) => Array.Exists(s_rows, row => row.EndsWatch && row.Fits(type));
 
+    /// <summary>Whether its objects can grow for a while in a healthy program. They alone lead to none of its data.</summary>
+    public static bool IsBookkeeping(Type type) => s_bookkeeping.Contains(HeapLayout.DefinitionOf(type).FullName);
+
     public static ObjectRole Of(Type type)
     {
         if (Array.Find(s_rows, row => row.Role != ObjectRole.Plain && row.Fits(type)) is { } found)
             return found.Role;
-        if (!type.IsGenericType && type.FullName == HistoryOfPage)
-            return ObjectRole.Stop;
         if (StateMachineOf(type) is { } machine)
             return Assemblies.IsOwn(machine) ? ObjectRole.Await : ObjectRole.Waiters;
         return type.IsArray || Assemblies.IsOwn(type) ? ObjectRole.Plain : OfLibraryClass(type);

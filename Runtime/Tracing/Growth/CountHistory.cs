@@ -7,17 +7,17 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class CountHistory
 {
-    private readonly MemoryTrace _top;
+    private readonly MemoryTrace[] _tops;
     private readonly Registration<long>[] _gauges;
     private readonly HashSet<MemoryTrace> _nodes = [];
     private readonly Dictionary<int, Dictionary<MemoryTrace, long>> _readings = [];
 
-    /// <param name="top">The measured node.</param>
-    /// <param name="gauges">The gauges at and below it that belong to no other test.</param>
-    public CountHistory(MemoryTrace top, Registration<long>[] gauges)
+    /// <param name="tops">The measured node, and the roots of other trees that count for the same program.</param>
+    /// <param name="gauges">The gauges at and below them that belong to no other test.</param>
+    public CountHistory(MemoryTrace[] tops, Registration<long>[] gauges)
     {
-        (_top, _gauges) = (top, gauges);
-        AddNodes(top);
+        (_tops, _gauges) = (tops, gauges);
+        Array.ForEach(tops, AddNodes);
         _nodes.UnionWith(gauges.Select(gauge => gauge.Node));
     }
 
@@ -25,16 +25,18 @@ internal sealed class CountHistory
     public void Read(int runs)
     {
         Dictionary<MemoryTrace, long> counts = _readings[runs] = _nodes.ToDictionary(node => node, _ => 0L);
-        ReadNode(_top, _top, counts);
+        MemoryTrace[] ownCaches = [.. _tops.SelectMany(NodesOfOwnCaches)];
+        foreach (MemoryTrace top in _tops)
+            ReadNode(top, top, counts, ownCaches);
 
         // The trace has no negative figure of a gauge, and a repeated release soon leads to one.
         foreach (Registration<long> gauge in _gauges)
             Add(counts, gauge.Node, gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes);
     }
 
-    /// <summary>The nodes whose counts rise or fall evenly between these readings.</summary>
+    /// <summary>The nodes whose counts rise or fall steadily between these readings.</summary>
     public MovingCount[] FindMoving(int[] runs) =>
-        [.. _nodes.Select(node => new MovingCount(node, SumOf([node], runs))).Where(count => count.Bytes.IsEven)];
+        [.. _nodes.Select(node => new MovingCount(node, SumOf([node], runs))).Where(count => count.Bytes.IsSteady)];
 
     public Series SumOf(MemoryTrace[] nodes, int[] runs) =>
         new(
@@ -45,12 +47,23 @@ internal sealed class CountHistory
     private static void Add(Dictionary<MemoryTrace, long> counts, MemoryTrace node, long bytes) =>
         counts[node] = Saturating.Add(counts[node], bytes);
 
-    private static void ReadNode(MemoryTrace node, MemoryTrace above, Dictionary<MemoryTrace, long> counts)
+    // The traced IMemoryCache loses no release, and its estimate of an entry can be above the entry's objects.
+    private static IEnumerable<MemoryTrace> NodesOfOwnCaches(MemoryTrace top) =>
+        from cache in top.EnsureTree().Caches.AtOrBelow(top)
+        where cache.Key is IEvictable && Assemblies.IsMemTrace(cache.Key.GetType().Assembly)
+        select cache.Node;
+
+    private static void ReadNode(
+        MemoryTrace node,
+        MemoryTrace above,
+        Dictionary<MemoryTrace, long> counts,
+        MemoryTrace[] skipped
+    )
     {
         MemoryTrace known = counts.ContainsKey(node) ? node : above;
         Add(counts, known, TraceCount.UnmeasuredBytesOf(node.GetStatistics(includeDescendants: false)));
-        foreach (MemoryTrace child in node.GetChildren())
-            ReadNode(child, known, counts);
+        foreach (MemoryTrace child in node.GetChildren().Except(skipped))
+            ReadNode(child, known, counts, skipped);
     }
 
     private void AddNodes(MemoryTrace node)
@@ -61,5 +74,5 @@ internal sealed class CountHistory
     }
 }
 
-/// <summary>A node whose own count rises or falls evenly.</summary>
+/// <summary>A node whose own count rises or falls steadily.</summary>
 internal readonly record struct MovingCount(MemoryTrace Node, Series Bytes);

@@ -34,6 +34,8 @@ internal sealed class GrowthMeasurement
         _countStops = Scale([64, 74, 96, 110, 128]);
     }
 
+    public Action Collect { get; init; } = GC.Collect;
+
     /// <inheritdoc cref="RunAsync"/>
     public MemoryGrowth Run(Action work, Action<TimeSpan> pause)
     {
@@ -61,7 +63,12 @@ internal sealed class GrowthMeasurement
             }
 
             // Only the last stop can end in a failure, so only that is worth a long wait.
-            await pause(done == _runs && MayFail() ? s_lastPause : s_briefPause).ConfigureAwait(true);
+            bool mayFail = done == _runs && MayFail();
+            await pause(mayFail ? s_lastPause : s_briefPause).ConfigureAwait(true);
+
+            // A weak table has the values of dead keys until a collection.
+            if (mayFail)
+                Collect();
             Observe(done);
         }
 
@@ -78,6 +85,6 @@ internal sealed class GrowthMeasurement
     {
         if (_rows.Runs.Contains(runs))
             _rows.Add(ExactRecount.Take(_node, _roots, takesCensus: true));
-        (_counts ??= new CountHistory(_node, _rows.Last.OwnGauges)).Read(runs);
+        (_counts ??= new CountHistory([_node, .. _rows.Last.Hosts], _rows.Last.OwnGauges)).Read(runs);
     }
 }

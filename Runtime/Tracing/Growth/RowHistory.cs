@@ -55,14 +55,7 @@ internal sealed class RowHistory(int[] runs)
                 .Select(entry => place(entry with { Bytes = entry.Bytes - entry.WatchedBytes }))
         );
 
-    // The traced cache drops the records of its old entries in batches. If it does grow, so do the entries themselves.
-    private IReadOnlyCollection<TypeHistory> CollectByRow() =>
-        Collect(census => census.Where(entry => !IsOfHosting(entry.Type)));
-
-    private static bool IsOfHosting(Type type) =>
-        type.GetElementType() is { } element
-            ? IsOfHosting(element)
-            : type.Namespace == "MemTrace.Hosting" || type.GenericTypeArguments.Any(IsOfHosting);
+    private IReadOnlyCollection<TypeHistory> CollectByRow() => Collect(census => census);
 
     private IReadOnlyCollection<TypeHistory> Collect(Func<IEnumerable<CensusEntry>, IEnumerable<CensusEntry>> adapt) =>
         TypeHistory.Collect(runs[.._recounts.Count], [.. _recounts.Select(one => adapt(one.Census))]);

@@ -35,6 +35,10 @@ internal readonly struct Series(int[] runs, long[] values)
     /// <summary>Whether it rises in every interval, or falls in every one, at a similar pace.</summary>
     public bool IsEven => LastPace != 0 && AreWithin(SimilarFactor, Paces);
 
+    /// <summary>Whether it is even, or changes in steps that are too rare for that. It then never turns, and is even over pairs of intervals.</summary>
+    public bool IsSteady =>
+        IsEven || (Paces.Min() * Paces.Max() >= 0 && new Series(EverySecond(runs), EverySecond(values)).IsEven);
+
     /// <summary>Whether it changes at one pace.</summary>
     public bool IsLinear => AreWithin(EqualFactor, Paces);
 
@@ -53,6 +57,8 @@ internal readonly struct Series(int[] runs, long[] values)
     private static bool AreWithin(double factor, double[] numbers) =>
         (numbers.Min() > 0 && numbers.Max() <= factor * numbers.Min())
         || (numbers.Max() < 0 && numbers.Min() >= factor * numbers.Max());
+
+    private static T[] EverySecond<T>(T[] items) => [.. items.Where((_, at) => at % 2 == 0)];
 
     private double PaceIn(int interval) => Pace(interval, interval + 1);
 

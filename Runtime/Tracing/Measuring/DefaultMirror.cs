@@ -27,8 +27,10 @@ internal sealed class DefaultMirror : IDisposable
     /// <summary>Whether some tree includes the default trace.</summary>
     public static bool IsInUse => s_all.Any();
 
-    /// <summary>The roots of those trees.</summary>
-    public static IEnumerable<MemoryTrace> Roots => s_all.Select(one => one.Key._root);
+    /// <summary>One for each of those trees. A host's services hold theirs, so a walk can tell which host it is in.</summary>
+    public static DefaultMirror[] All => [.. s_all.Select(one => one.Key)];
+
+    public MemoryTrace Root => _root;
 
     /// <summary>Null until the default trace exists.</summary>
     public MemoryTrace? Source => _source;

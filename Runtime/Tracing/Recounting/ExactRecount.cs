@@ -5,12 +5,14 @@ namespace MemTrace;
 /// <param name="Counted">What the node counts. Its gauges are not among the covering bytes.</param>
 /// <param name="Gauges">What those cover.</param>
 /// <param name="OwnGauges">The gauges that belong to no other test.</param>
+/// <param name="Hosts">If the node is the default trace, the roots of the hosts that the walk has reached.</param>
 /// <param name="Census">The objects by row and type, if that was asked for. The result then has no rows.</param>
 internal sealed record ExactRecount(
     HeldMemory Held,
     TraceCount Counted,
     GaugeFindings Gauges,
     Registration<long>[] OwnGauges,
+    MemoryTrace[] Hosts,
     IReadOnlyList<CensusEntry> Census
 )
 {
@@ -24,11 +26,12 @@ internal sealed record ExactRecount(
         var gauges = new RecountedGauges(samplers?.Gauges.Below(node).Where(Counts) ?? [], walker);
         HashSet<object> gauged = gauges.CollectFieldBuffers();
         HashSet<object> watched = samplers?.Watches.FindBuffers(Counts) ?? [];
-        watched.UnionWith(FindBuffersOfHosts(node, walker));
+        DefaultMirror[] hosts = MemoryTrace.IsDefaultCreated && node == MemoryTrace.Default ? DefaultMirror.All : [];
+        watched.UnionWith(hosts.SelectMany(host => FindBuffersOfHost(host.Root, walker)));
         var walk = new RootWalk(walker, resolved)
         {
             Covered = new(watched, FindBuffersOfDefault(node), gauged),
-            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
+            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance).Concat(hosts),
             TakesCensus = takesCensus,
         };
         HeldMemory held = walk.Run()!;
@@ -37,7 +40,9 @@ internal sealed record ExactRecount(
         // The watches have left the other side of the comparison with their buffers.
         var counted = TraceCount.Read(node, samplers?.Watches.Below(node).Where(Counts).SumBytes() ?? 0, gauges.Bytes);
         counted = counted with { CoveringBytes = counted.UnmeasuredBytes };
-        return new(held, counted, gauges.Judge(reached), gauges.FindOwn(reached), walk.Census);
+        MemoryTrace[] ownHosts = [.. hosts.Where(reached.Contains).Select(host => host.Root)];
+        Registration<long>[] ownGauges = [.. gauges.FindOwn(reached), .. ownHosts.SelectMany(GaugesOf)];
+        return new(held, counted, gauges.Judge(reached), ownGauges, ownHosts, walk.Census);
 
         bool Counts(IRegistration one) => node.Contains(one.Node) && (!one.IsMirrored || ofDefault.Contains(one));
     }
@@ -70,13 +75,10 @@ internal sealed record ExactRecount(
         return [.. mirrored.Where(one => walk.Reached.Contains(one.Owner)).Select(one => one.Registration)];
     }
 
-    // A test recounts on the default trace, whether or not its host has a root of its own. These counts cover only their own
-    // buffers, so the hosts of other tests hide nothing.
-    private static IEnumerable<object> FindBuffersOfHosts(MemoryTrace node, HeapWalker walker) =>
-        MemoryTrace.IsDefaultCreated && node == MemoryTrace.Default
-            ? DefaultMirror.Roots.SelectMany(host => FindBuffersOfHost(host, walker))
-            : [];
+    private static IEnumerable<Registration<long>> GaugesOf(MemoryTrace host) =>
+        host.EnsureTree().Samplers?.Gauges.Below(host).Where(static gauge => !gauge.IsMirrored) ?? [];
 
+    // A watch and a cache cover only their own buffers, so the hosts of other tests hide nothing.
     private static IEnumerable<object> FindBuffersOfHost(MemoryTrace host, HeapWalker walker)
     {
         HashSet<object> cached = new(ReferenceEqualityComparer.Instance);

@@ -27,7 +27,7 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
             Result? last = ReadLast();
 
             // The timer has stopped with the last registration, so no reading would replace the old rows.
-            return last is null || Array.Exists(last.Roots, static root => root.ReadOwner() is not null)
+            return last is null || last.HasRoots
                 ? last?.Recount
                 : new MemoryRecount(new HeldMemory(Roots: 0, Holders: []) { ReadAt = last.Held.ReadAt }, last.Counted);
         }
@@ -135,16 +135,20 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
         return implied;
     }
 
-    // If the first walk fails, this result without rows carries the reason.
+    // If the first walk of some roots fails, this result carries the reason.
     private void NoteFirstReading(Registration<object?>[] roots, TraceCount counted)
     {
         lock (_lock)
+        {
             _last ??= new Result(
                 Reading: 0,
                 roots,
                 new HeldMemory(roots.Length, []) { ReadAt = DateTimeOffset.UtcNow },
                 counted
             );
+            if (!_last.HasRoots)
+                _last = _last with { Roots = roots };
+        }
     }
 
     private Result? ReadLast()
@@ -161,6 +165,8 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
     private sealed record Result(long Reading, Registration<object?>[] Roots, HeldMemory Held, TraceCount Counted)
     {
         public MemoryRecount Recount { get; } = new(Held, Counted);
+
+        public bool HasRoots => Array.Exists(Roots, static root => root.ReadOwner() is not null);
     }
 
     private sealed class Registrations(IDisposable[] roots) : IDisposable

@@ -40,7 +40,7 @@ internal static class InstallAdvice
             "Then commit all new and changed files. This build of your solution fails on each new warning:",
             $"  {InitAdvice.Gate}",
             "",
-            "The guide has two more steps: Recount in a test, and WatchesServices or WatchAll for the total by field.",
+            "The guide has two more parts: find a leak in a test, and guard a host.",
         ];
     }
 
