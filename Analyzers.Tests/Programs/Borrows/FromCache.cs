@@ -373,3 +373,22 @@ namespace RefusalChoosesWhatIsKept.Faulty
         }
     }
 }
+
+// The count ends with the reply. Nothing makes the reply wait for 'Forget'.
+namespace CopyIsRememberedBeforeItsReply.Faulty
+{
+    public sealed class Queries(EntryCache cache, MemoryTrace trace)
+    {
+        private readonly Dictionary<long, byte[]> _values = []; // MT1010
+
+        public void Forget() => _values.Clear();
+
+        public async Task ReadAsync(long index, Stream client)
+        {
+            using CachedEntries found = cache.CopyRange(index, index + 1);
+            trace.Report(found);
+            _values[index] = found[0].Data.ToArray();
+            await client.WriteAsync(found[0].Data).ConfigureAwait(false);
+        }
+    }
+}

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
@@ -113,10 +114,12 @@ internal sealed class StoreDoubts(
             && !claims.IsForOtherImplementation(count, chain);
     }
 
-    /// <summary>The <c>await</c> of the store itself, or of a race, does not wait for the holder.</summary>
+    /// <summary>The <c>await</c> of the store itself, of a race, or of a stream does not wait for the holder.</summary>
     private static IEnumerable<SyntaxNode> WaitsBeside(Link store) =>
         from wait in store.Function.SinksOf(SinkKind.Await)
-        where !wait.Sink!.AwaitedCalls.Exists(call => call.Syntax == store.Syntax)
+        let calls = wait.Sink!.AwaitedCalls.FindAll(call => !call.TaskArguments.Any())
+        let isOfStream = calls is [{ Arguments: [{ Shape.IsOutput: true }, ..] } only] && only.Method.IsLibrary()
+        where !isOfStream && !wait.Sink!.AwaitedCalls.Exists(call => call.Syntax == store.Syntax)
         select wait.Sink!.Syntax;
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>
