@@ -39,6 +39,7 @@ public sealed class RefusalChoiceTests
 
         Assert.Empty(await WarningsAsync(code.Replace("GRANTED", value).Replace("REFUSED", "null")));
         Assert.Equal(["MT1010"], await WarningsAsync(code.Replace("GRANTED", "null").Replace("REFUSED", value)));
+        Assert.Equal(["MT1010"], await WarningsAsync(code.Replace("GRANTED", value).Replace("REFUSED", value)));
 
         T Pick<T>(T[] choices) => choices[random.Next(choices.Length)];
     }

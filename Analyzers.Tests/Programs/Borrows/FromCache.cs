@@ -392,3 +392,100 @@ namespace CopyIsRememberedBeforeItsReply.Faulty
         }
     }
 }
+
+namespace BoxOfTheCallerIsEmptiedInTheCall.Correct
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Visitor(IBlocks blocks)
+    {
+        public void Visit(long id, System.Runtime.CompilerServices.StrongBox<byte[]?> current, Action visit)
+        {
+            current.Value = blocks.Get(id); // MT5001
+            try
+            {
+                visit();
+            }
+            finally
+            {
+                current.Value = null;
+            }
+        }
+    }
+}
+
+namespace RegistrationRemovesTheCopyAfterItsWrite.Correct
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Sender(IBlocks blocks, MemoryTrace trace, TextWriter output)
+    {
+        private readonly ConcurrentDictionary<long, string> _pending = new(); // MT5001
+
+        private readonly struct Registration(Sender owner, long id) : IDisposable
+        {
+            public void Dispose() => owner._pending.TryRemove(id, out _);
+        }
+
+        public async Task SendAsync(long id)
+        {
+            string text = Convert.ToBase64String(blocks.Get(id));
+            if (!trace.TryReserve(text.Length * 2, out var room))
+                return;
+            using var held = room;
+            _pending[id] = text;
+            using var registration = new Registration(this, id);
+            await output.WriteLineAsync(text);
+        }
+    }
+}
+
+namespace NodeIsRemovedAfterItsWrite.Correct
+{
+    public interface IBlocks
+    {
+        [LendsMemory]
+        byte[] Get(long id);
+    }
+
+    public sealed class Sender(IBlocks blocks, MemoryTrace trace, Stream output)
+    {
+        private readonly LinkedList<byte[]> _inFlight = new(); // MT5001
+
+        public async Task SendAsync(long id)
+        {
+            byte[] copy = blocks.Get(id).ToArray();
+            using var room = await trace.ReserveAsync(copy.Length);
+            LinkedListNode<byte[]> node;
+            lock (_inFlight)
+                node = _inFlight.AddLast(copy);
+            try
+            {
+                await output.WriteAsync(copy);
+                await output.FlushAsync();
+            }
+            finally
+            {
+                lock (_inFlight)
+                {
+                    if (node.List is not null)
+                        _inFlight.Remove(node);
+                }
+            }
+        }
+
+        public void Abort()
+        {
+            lock (_inFlight)
+                _inFlight.Clear();
+        }
+    }
+}

@@ -91,7 +91,7 @@ internal sealed class StoreDoubts(
         var waits = chain.Frames.Any(frame =>
             ended.Exists(count => count.Function == frame.Function)
             && frame
-                .Function.PathSearchFor(WaitsBeside(frame), test => test.Syntax == frame.Syntax ? true : null)
+                .Function.PathSearchFor(WaitsBeside(frame, chain), test => test.Syntax == frame.Syntax ? true : null)
                 .AlwaysFollows(frame.Syntax)
         );
         if (chain.Arrival.Field is not { } field)
@@ -114,13 +114,27 @@ internal sealed class StoreDoubts(
             && !claims.IsForOtherImplementation(count, chain);
     }
 
-    /// <summary>The <c>await</c> of the store itself, of a race, or of a stream does not wait for the holder.</summary>
-    private static IEnumerable<SyntaxNode> WaitsBeside(Link store) =>
+    /// <summary>The <c>await</c> of the store itself, or of a race, does not wait for the holder.</summary>
+    private IEnumerable<SyntaxNode> WaitsBeside(Link store, Chain chain) =>
         from wait in store.Function.SinksOf(SinkKind.Await)
-        let calls = wait.Sink!.AwaitedCalls.FindAll(call => !call.TaskArguments.Any())
-        let isOfStream = calls is [{ Arguments: [{ Shape.IsOutput: true }, ..] } only] && only.Method.IsLibrary()
-        where !isOfStream && !wait.Sink!.AwaitedCalls.Exists(call => call.Syntax == store.Syntax)
+        where !wait.Sink!.AwaitedCalls.Exists(call => call.Syntax == store.Syntax)
+        where !IsOfStream(wait.Sink!) || chain.Arrival.Field is not { } field || MayRemoveItself(chain, field)
         select wait.Sink!.Syntax;
+
+    /// <summary>No consumer of a field ends such a wait.</summary>
+    private static bool IsOfStream(Sink wait) =>
+        wait.AwaitedCalls.FindAll(call => !call.TaskArguments.Any())
+            is [{ Arguments: [{ Shape.IsOutput: true }, ..] } only]
+        && only.Method.IsLibrary();
+
+    private bool MayRemoveItself(Chain chain, AccessSlot field) =>
+        removals
+            .Of(field)
+            .Any(remover =>
+                remover.Symbol.Name is "Dispose" or "DisposeAsync"
+                || chain.Functions.Any(user => remover == user || remover.IsIn(user))
+                || graph.CallersOf(remover.Symbol).Exists(call => chain.Functions.Contains(call.Caller))
+            );
 
     /// <summary>The amount may be <c>2 * copy.Length</c>, and in one field the second copy may replace the first.</summary>
     private bool MayCoverBothCopies(Count count, Chain chain) =>
