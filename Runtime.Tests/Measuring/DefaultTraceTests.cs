@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using MemTrace.Tests.Growth;
 using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Subject;
 using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
@@ -33,6 +34,23 @@ public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
 
     [Fact]
     public void RootThatIncludedItBeforeItsFirstUse_HasItsBytes() => Assert.Equal(7, firstUse.IncludedBytes);
+
+    [Fact]
+    public void TestsOnIt_KnowTheWatchesAndCountsOfARootThatIncludesIt()
+    {
+        (var broker, long gauged) = (new Broker(), 0);
+        broker.Poison(new byte[Size]);
+        using IDisposable included = Root.IncludeDefault();
+        Assert.Throws<MemoryMismatchException>(() => Default.Recount(broker).ThrowIfUncounted());
+        Assert.Equal(5, Default.Repeat(() => Root.Add(5), included).DriftBytesPerRun);
+
+        using IDisposable watch = Root.Watch(broker, self => self.Poisoned);
+        using IDisposable gauge = Root.Gauge(broker, _ => gauged);
+
+        Default.Recount(broker).ThrowIfUncounted();
+        Assert.Equal(7, Default.Repeat(() => gauged += 7, included).DriftBytesPerRun);
+        Assert.Equal(0, Default.Repeat(() => gauged += 7, broker).DriftBytesPerRun);
+    }
 
     [Fact]
     public async Task EachRoot_HasAllOfIt_UnderItsOwnLimit_UntilThatEnds()
