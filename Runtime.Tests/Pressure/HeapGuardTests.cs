@@ -29,6 +29,20 @@ public sealed class HeapGuardTests
         Assert.False(_pressure.HasKnownRoom);
     }
 
+    [Theory]
+    [InlineData(50, 900)]
+    [InlineData(125, 875)]
+    [InlineData(600, 800)]
+    public void SmallHeap_KeepsItsWorkingBytesFree_UpToAFifth(long workingBytes, long ceilingBytes)
+    {
+        _heap.WorkingBytes = workingBytes;
+        _pressure = NewPressure(new());
+        KeepOld(500);
+
+        Assert.True(_pressure.MustReject(ceilingBytes - 500 + 1));
+        Assert.False(_pressure.MustReject(ceilingBytes - 500));
+    }
+
     [Fact]
     public void YoungGarbage_CostsOnlyAYoungCollection_AndRaisesNoLevel()
     {

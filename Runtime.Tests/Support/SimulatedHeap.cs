@@ -22,6 +22,8 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 
     public bool PrefersLowLatency { get; set; }
 
+    public long WorkingBytes { get; set; }
+
     public long LiveBytes => _youngLive + _oldLive;
 
     public long Bytes => LiveBytes + _youngGarbage + _oldGarbage;

@@ -21,6 +21,9 @@ internal interface IHeap
     /// <summary>Whether the program has asked the collector to avoid blocking collections.</summary>
     bool PrefersLowLatency { get; }
 
+    /// <summary>The room that the collector and a first reading of the holders need, however low the limit is.</summary>
+    long WorkingBytes { get; }
+
     HeapFigures Read();
 
     /// <summary>Runs a collection, and waits for its end. Only <see cref="Collector"/> calls it.</summary>

@@ -24,6 +24,9 @@ internal sealed class ManagedHeap : IHeap
     public bool PrefersLowLatency =>
         GCSettings.LatencyMode is GCLatencyMode.LowLatency or GCLatencyMode.SustainedLowLatency;
 
+    // In 128 MiB, the collector needs 11 MB. To describe the 2,500 types of a large host keeps 5 MB, and the walk needs 3.
+    public long WorkingBytes => 20_000_000;
+
     public HeapFigures Read()
     {
         GCMemoryInfo last = GC.GetGCMemoryInfo();

@@ -4,7 +4,8 @@ namespace MemTrace;
 internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(MemoryMeasureKind.Heap, collector.Heap)
 {
     // The collector needs free regions to work in. Small objects fail from about 92% of a hard limit.
-    private const double CeilingShare = 0.9;
+    private const double HighestCeiling = 0.9;
+    private const double LowestCeiling = 0.8;
 
     public override bool ShowsEvictedBytes => true;
 
@@ -20,7 +21,8 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)
     {
         // So near its own limit, the collector would soon block by itself. Freed regions that stay committed can fail an allocation.
-        bool isEnforced = !(optionBytes < Usage.ShareOf(Heap.Read().LimitBytes, CeilingShare));
+        long limitBytes = Heap.Read().LimitBytes;
+        bool isEnforced = !(optionBytes < Usage.ShareOf(limitBytes, CeilingShareOf(limitBytes)));
         if (isAfterEviction)
             return [isEnforced ? CollectionKind.Decommitting : CollectionKind.Background];
 
@@ -41,10 +43,13 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         long used = collector.MayCollect ? heap.Bytes : kept;
 
         // A table that has failed to grow in a full heap tries again with each request, and takes all other threads' room meanwhile.
-        return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShare, optionBytes) with
+        return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShareOf(heap.LimitBytes), optionBytes) with
         {
             KeptBytes = kept,
             KeepsMarginFree = Pause.LacksMargin,
         };
     }
+
+    private double CeilingShareOf(long limitBytes) =>
+        Math.Clamp(1 - (double)Heap.WorkingBytes / limitBytes, LowestCeiling, HighestCeiling);
 }
