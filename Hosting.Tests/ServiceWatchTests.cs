@@ -13,6 +13,21 @@ public sealed class ServiceWatchTests : HostTest
     private Outbox Outbox => App.Services.GetRequiredService<Outbox>();
 
     [Fact]
+    public void ReadingThatGivesUp_ShowsTheEarlierRows_AsIncomplete()
+    {
+        var trace = new MemoryTrace("holders");
+        var earlier = new HolderReading(trace.Recount(new byte[Size]), Failure: null, IsInTotal: false);
+        using (trace.WatchAll(earlier))
+            trace.Measure();
+        HolderReading withoutRows = earlier with { Recount = trace.LastRecount! };
+
+        HolderReading shown = (withoutRows with { Failure = "No room." }).OrRowsOf(earlier);
+
+        Assert.Equal((earlier.Recount, "No room.", true), (shown.Recount, shown.Failure, shown.IsIncomplete));
+        Assert.Same(withoutRows, withoutRows.OrRowsOf(earlier));
+    }
+
+    [Fact]
     public async Task WithoutTheOption_HoldersAreReadOnlyForThePage_AndAreInNoTotal()
     {
         await StartAsync("TraceLimit=1MiB");

@@ -77,7 +77,7 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
         using (_own.WatchAll(services))
         {
             _own.Measure();
-            _last = LastOf(_own);
+            _last = LastOf(_own)?.OrRowsOf(_last);
         }
 
         TimeSpan pause = PauseToWorkRatio * Stopwatch.GetElapsedTime(startedAt);
@@ -90,4 +90,16 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
 /// <param name="Recount">The holders.</param>
 /// <param name="Failure">Why it is incomplete, if it is.</param>
 /// <param name="IsInTotal">Whether its bytes are in the host's total.</param>
-internal sealed record HolderReading(MemoryRecount Recount, string? Failure, bool IsInTotal);
+internal sealed record HolderReading(MemoryRecount Recount, string? Failure, bool IsInTotal)
+{
+    public bool IsIncomplete => Failure is not null || Recount.IsIncomplete;
+
+    /// <summary>A reading that has given up has no rows. Those of an earlier one say more.</summary>
+    public HolderReading OrRowsOf(HolderReading? earlier) =>
+        this is { Failure: not null, Recount.Holders: [] } && earlier is not null
+            ? earlier with
+            {
+                Failure = Failure,
+            }
+            : this;
+}

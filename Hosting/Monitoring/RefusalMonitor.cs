@@ -65,7 +65,7 @@ internal sealed class RefusalMonitor(
         // The last reading may be older than the flood.
         HolderReading? reading = reader.ReadNow();
         MemoryRecount? recount = reading?.Recount;
-        if (recount is { IsIncomplete: true } && _readingsLeft > 0)
+        if (reading is { IsIncomplete: true } && _readingsLeft > 0)
             return;
 
         _readingsLeft = 0;

@@ -30,7 +30,7 @@ internal sealed record RecountSummary(
             recount.RootCount,
             recount.HeldBytes,
             recount.CountedBytes,
-            recount.IsIncomplete,
+            reading.IsIncomplete,
             rows,
             recount.Holders.Count - rows.Length,
             recount.HeldBytes - rows.Sum(row => row.Bytes),

@@ -76,6 +76,27 @@ public sealed class GivingUpTests : MeasuringTest
     }
 
     [Fact]
+    public void NewRoots_DoNotGetTheRowsOfThoseThatHaveEnded()
+    {
+        var heap = new SimulatedHeap(limitBytes: 100_000_000);
+        MemoryTrace root = new ManualTimers { Heap = heap }.NewRoot();
+        object?[] pages = Pages(10);
+        object[] items = [.. Enumerable.Range(0, 100_000).Select(_ => new object())];
+        using (root.WatchAll([pages]))
+        {
+            root.Measure();
+            Assert.NotEmpty(root.LastRecount!.Holders);
+        }
+
+        heap.Keep(100_000_000 - 20_000);
+        root.WatchAll([items]);
+        root.Measure();
+
+        Assert.Equal((true, 0), (root.LastRecount!.IsIncomplete, root.LastRecount.Holders.Count));
+        GC.KeepAlive((pages, items));
+    }
+
+    [Fact]
     public void FirstReadingThatGivesUp_HasNoRows_AndDoesNotPassForZero()
     {
         object?[] pages = Pages(8000);

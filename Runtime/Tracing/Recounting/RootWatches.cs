@@ -135,19 +135,16 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
         return implied;
     }
 
-    // If the first walk of some roots fails, this result carries the reason.
+    // If the first walk of some roots fails, this result without rows carries the reason.
     private void NoteFirstReading(Registration<object?>[] roots, TraceCount counted)
     {
         lock (_lock)
         {
-            _last ??= new Result(
-                Reading: 0,
-                roots,
-                new HeldMemory(roots.Length, []) { ReadAt = DateTimeOffset.UtcNow },
-                counted
-            );
-            if (!_last.HasRoots)
-                _last = _last with { Roots = roots };
+            if (_last is not { HasRoots: true })
+            {
+                var nothing = new HeldMemory(roots.Length, []) { ReadAt = DateTimeOffset.UtcNow };
+                _last = new Result(Reading: 0, roots, nothing, counted);
+            }
         }
     }
 
