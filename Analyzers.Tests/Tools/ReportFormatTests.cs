@@ -76,6 +76,25 @@ public sealed class ReportFormatTests
         Assert.Empty(CodeScanningNotes.For(result with { Folder = repository.Path }, false, isRootChosen: false));
     }
 
+    [Theory]
+    [InlineData(5000, "")]
+    [InlineData(5001, "GitHub shows only 5000")]
+    [InlineData(25_001, "GitHub rejects one with over 25000")]
+    public async Task A_log_with_more_results_than_GitHub_takes_gets_a_note(int results, string note)
+    {
+        var target = await CheckAsync(
+            Compile("public class C { public void M() { var kept = System.Buffers.ArrayPool<byte>.Shared.Rent(1); } }")
+        );
+        var one = target.Findings.Single();
+        var many = Enumerable
+            .Range(0, results)
+            .Select(number => one with { Place = one.Place! with { Path = $"{number}.cs" } });
+
+        var notes = CodeScanningNotes.For(Solution(Project("App", target with { Findings = [.. many] })), false, true);
+
+        Assert.Equal(note, string.Concat(notes.Select(text => text.Split(", and ")[1].Split('.')[0])));
+    }
+
     [Fact]
     public void Sarif_says_which_project_was_not_checked()
     {
