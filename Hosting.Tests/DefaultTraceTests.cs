@@ -94,6 +94,43 @@ public sealed class DefaultTraceTests : HostTest
         Assert.Matches(@"^20,\d{3} bytes are not counted", message);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task RecountOnTheDefaultTrace_MissesExactlyWhatNeitherTraceCounts(int seed)
+    {
+        var random = new Random(seed);
+        Builder.Services.AddTracedMemoryCache();
+        await StartAsync();
+        using ServiceProvider otherTest = new ServiceCollection().AddMemTrace().BuildServiceProvider();
+        otherTest.GetRequiredService<MemoryTrace>().Add(5_000_000);
+        using IDisposable otherGauge = otherTest.GetRequiredService<MemoryTrace>().Gauge(this, _ => 5_000_000);
+        IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
+        (List<byte[]> kept, long onHost, long onDefault, long uncounted) = ([], 0, 0, 0);
+        using IDisposable hostGauge = Root.Child("a").Gauge(kept, _ => onHost);
+        using IDisposable defaultGauge = MemoryTrace.Default.Gauge(kept, _ => onDefault);
+        Action<int>[] counts =
+        [
+            bytes => Root.Add(bytes),
+            bytes => Root.Child("b").Add(bytes),
+            bytes => onHost += bytes,
+            bytes => onDefault += bytes,
+            bytes => uncounted += bytes,
+        ];
+        for (int key = 0; key < 200; key++)
+        {
+            cache.Set(key, new byte[random.Next(1, 2000)]);
+            kept.Add(new byte[random.Next(1000, 2000)]);
+            counts[random.Next(counts.Length)](kept[^1].Length);
+        }
+
+        MemoryRecount recount = MemoryTrace.Default.Recount(App.Services, kept);
+
+        recount.ThrowIfUncounted(toleranceBytes: uncounted + 4096);
+        Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted(toleranceBytes: uncounted - 1));
+    }
+
     [Fact]
     public async Task GrowthOnTheDefaultTrace_FindsALostReleaseOfItsOwnHost_AndOfNoOther()
     {

@@ -36,6 +36,18 @@ public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
     public void RootThatIncludedItBeforeItsFirstUse_HasItsBytes() => Assert.Equal(7, firstUse.IncludedBytes);
 
     [Fact]
+    public void RecountOnIt_HasTheCountOfARootThatIncludesIt_OnlyIfItReachesThat()
+    {
+        var broker = new Broker();
+        broker.Poison(new byte[Size]);
+        using IDisposable included = Root.IncludeDefault();
+        Root.Add(Size);
+
+        Default.Recount(broker, included).ThrowIfUncounted();
+        Assert.Throws<MemoryMismatchException>(() => Default.Recount(broker).ThrowIfUncounted());
+    }
+
+    [Fact]
     public void TestsOnIt_KnowTheWatchesAndCountsOfARootThatIncludesIt()
     {
         (var broker, long gauged) = (new Broker(), 0);

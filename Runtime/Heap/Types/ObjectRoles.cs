@@ -12,7 +12,7 @@ namespace MemTrace;
 /// <summary>The one table of where walks stop, and of what a recount leaves for later.</summary>
 internal static class ObjectRoles
 {
-    // These fill with the time, or drop what is dead only in batches. Some names are internal to .NET. A test for each fails if it changes.
+    // These fill with the time, or drop what is dead only in batches. The first name is internal to .NET. A test fails if it changes.
     private static readonly string[] s_bookkeeping =
     [
         "System.Runtime.CompilerServices.ConditionalWeakTable`2+Container",

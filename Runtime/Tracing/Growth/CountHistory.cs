@@ -25,7 +25,7 @@ internal sealed class CountHistory
     public void Read(int runs)
     {
         Dictionary<MemoryTrace, long> counts = _readings[runs] = _nodes.ToDictionary(node => node, _ => 0L);
-        MemoryTrace[] ownCaches = [.. _tops.SelectMany(NodesOfOwnCaches)];
+        MemoryTrace[] ownCaches = [.. _tops.SelectMany(HostTraces.TracedCachesOf).Select(cache => cache.Node)];
         foreach (MemoryTrace top in _tops)
             ReadNode(top, top, counts, ownCaches);
 
@@ -46,12 +46,6 @@ internal sealed class CountHistory
 
     private static void Add(Dictionary<MemoryTrace, long> counts, MemoryTrace node, long bytes) =>
         counts[node] = Saturating.Add(counts[node], bytes);
-
-    // The traced IMemoryCache loses no release, and its estimate of an entry can be above the entry's objects.
-    private static IEnumerable<MemoryTrace> NodesOfOwnCaches(MemoryTrace top) =>
-        from cache in top.EnsureTree().Caches.AtOrBelow(top)
-        where cache.Key is IEvictable && Assemblies.IsMemTrace(cache.Key.GetType().Assembly)
-        select cache.Node;
 
     private static void ReadNode(
         MemoryTrace node,

@@ -9,8 +9,7 @@ internal static class CountedStorage
             .Concat(InCachesOf(root))
             .Concat(root.EnsureTree().Mirror?.Source is { } source ? Of(source) : []);
 
-    /// <summary>The part that is in registered caches.</summary>
-    public static IEnumerable<object> InCachesOf(MemoryTrace root) =>
+    private static IEnumerable<object> InCachesOf(MemoryTrace root) =>
         root.EnsureTree()
             .Caches.AtOrBelow(root)
             .Select(cache => cache.Key)

@@ -2,7 +2,7 @@ namespace MemTrace;
 
 /// <summary>A recount in a test. Unlike a reading, it never gives up, and it finds out which count covers which bytes.</summary>
 /// <param name="Held">What the roots hold.</param>
-/// <param name="Counted">What the node counts. Its gauges are not among the covering bytes.</param>
+/// <param name="Counted">What the node and the hosts count. The gauges are not among the covering bytes.</param>
 /// <param name="Gauges">What those cover.</param>
 /// <param name="OwnGauges">The gauges that belong to no other test.</param>
 /// <param name="Hosts">If the node is the default trace, the roots of the hosts that the walk has reached.</param>
@@ -23,26 +23,30 @@ internal sealed record ExactRecount(
         var walker = new HeapWalker(node.EnsureTree().WalkOptions);
         object[] resolved = Array.ConvertAll(roots, StaticRoot.Resolve);
         HashSet<IRegistration> ofDefault = FindReachedOfDefault(samplers, walker, roots, resolved);
-        var gauges = new RecountedGauges(samplers?.Gauges.Below(node).Where(Counts) ?? [], walker);
+        var hosts = new HostTraces(node);
+        var gauges = new RecountedGauges(
+            [.. samplers?.Gauges.Below(node).Where(Counts) ?? [], .. hosts.ReadGauges()],
+            walker
+        );
         HashSet<object> gauged = gauges.CollectFieldBuffers();
         HashSet<object> watched = samplers?.Watches.FindBuffers(Counts) ?? [];
-        DefaultMirror[] hosts = MemoryTrace.IsDefaultCreated && node == MemoryTrace.Default ? DefaultMirror.All : [];
-        watched.UnionWith(hosts.SelectMany(host => FindBuffersOfHost(host.Root, walker)));
+        watched.UnionWith(hosts.FindBuffers(walker));
         var walk = new RootWalk(walker, resolved)
         {
             Covered = new(watched, FindBuffersOfDefault(node), gauged),
-            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance).Concat(hosts),
+            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance).Concat(hosts.Mirrors),
             TakesCensus = takesCensus,
         };
         HeldMemory held = walk.Run()!;
         HashSet<object> reached = new(walk.Reached.Concat(roots), ReferenceEqualityComparer.Instance);
+        MemoryTrace[] ownHosts = hosts.FindAmong(reached);
+        gauges = gauges.OfTrees([node.Root, .. ownHosts]);
 
         // The watches have left the other side of the comparison with their buffers.
         var counted = TraceCount.Read(node, samplers?.Watches.Below(node).Where(Counts).SumBytes() ?? 0, gauges.Bytes);
+        counted = ownHosts.Aggregate(counted, static (sum, host) => sum.Plus(HostTraces.ReadCount(host)));
         counted = counted with { CoveringBytes = counted.UnmeasuredBytes };
-        MemoryTrace[] ownHosts = [.. hosts.Where(reached.Contains).Select(host => host.Root)];
-        Registration<long>[] ownGauges = [.. gauges.FindOwn(reached), .. ownHosts.SelectMany(GaugesOf)];
-        return new(held, counted, gauges.Judge(reached), ownGauges, ownHosts, walk.Census);
+        return new(held, counted, gauges.Judge(reached), gauges.FindOwn(reached), ownHosts, walk.Census);
 
         bool Counts(IRegistration one) => node.Contains(one.Node) && (!one.IsMirrored || ofDefault.Contains(one));
     }
@@ -73,18 +77,6 @@ internal sealed record ExactRecount(
         walk.Run();
         walk.Reached.UnionWith(roots);
         return [.. mirrored.Where(one => walk.Reached.Contains(one.Owner)).Select(one => one.Registration)];
-    }
-
-    private static IEnumerable<Registration<long>> GaugesOf(MemoryTrace host) =>
-        host.EnsureTree().Samplers?.Gauges.Below(host).Where(static gauge => !gauge.IsMirrored) ?? [];
-
-    // A watch and a cache cover only their own buffers, so the hosts of other tests hide nothing.
-    private static IEnumerable<object> FindBuffersOfHost(MemoryTrace host, HeapWalker walker)
-    {
-        HashSet<object> cached = new(ReferenceEqualityComparer.Instance);
-        var values = new WatchedField(Owner: null, CountedStorage.InCachesOf(host).ToArray(), WatchKind.Holder);
-        new FieldWalk(walker, new OwnerTable()) { Buffers = cached }.Run([values], counted: []);
-        return cached.Concat(host.EnsureTree().Samplers?.Watches.FindBuffers(static one => !one.IsMirrored) ?? []);
     }
 
     // A fix watches a field there if it sees no trace.

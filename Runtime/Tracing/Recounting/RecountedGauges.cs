@@ -17,12 +17,18 @@ internal sealed class RecountedGauges
             gauge.Buffers = gauge.Field is null ? [] : walk.Run(gauge.Field);
     }
 
+    private RecountedGauges(Gauge[] all, HashSet<object> owners) => (_all, Owners) = (all, owners);
+
     public long Bytes => Sum(_all, gauge => gauge.Bytes);
 
     /// <summary>No walk reaches a <see cref="Type"/>, so those are not among them.</summary>
     public HashSet<object> Owners { get; }
 
     private IEnumerable<Gauge> OfObjects => _all.Where(gauge => gauge.Owner is not (null or Type));
+
+    /// <summary>Only the gauges under these roots.</summary>
+    public RecountedGauges OfTrees(MemoryTrace[] roots) =>
+        new(Array.FindAll(_all, gauge => roots.Contains(gauge.Node.Root)), Owners);
 
     /// <summary>The buffers of the fields that the nodes are named for.</summary>
     public HashSet<object> CollectFieldBuffers() =>

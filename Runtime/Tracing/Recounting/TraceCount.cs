@@ -26,4 +26,16 @@ internal readonly record struct TraceCount(long AddedBytes, long UnmeasuredBytes
 
     public static long UnmeasuredBytesOf(MemoryTraceStatistics statistics) =>
         long.CreateSaturating((Int128)statistics.AddedBytes + statistics.ReservedBytes + statistics.RentedBytes);
+
+    public TraceCount Plus(TraceCount other) => Combine(other, Saturating.Add);
+
+    public TraceCount Minus(TraceCount part) => Combine(part, static (whole, bytes) => Math.Max(0, whole - bytes));
+
+    private TraceCount Combine(TraceCount other, Func<long, long, long> combine) =>
+        new(
+            combine(AddedBytes, other.AddedBytes),
+            combine(UnmeasuredBytes, other.UnmeasuredBytes),
+            combine(CoveringBytes, other.CoveringBytes),
+            combine(TotalBytes, other.TotalBytes)
+        );
 }
