@@ -35,6 +35,68 @@ public sealed class ScaleTests
             )
         );
 
+    /// <summary>Each form both reads and writes the place that it has inside.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void Work_is_in_proportion_to_the_depth_of_nested_places(int seed)
+    {
+        string[] forms = ["Pass(ref #.Next)", "Ref(ref #.Next)", "(#.Next ??= null)", "(#.Next += x)", "(#[x] += x)"];
+        const string Link = """
+            class Link
+            {
+                public Link Next;
+                public Link this[int at] { get => Next; set => Next = value; }
+                public static Link operator +(Link link, int steps) => link;
+                public static Link Pass(ref Link link) => link;
+                public static ref Link Ref(ref Link link) => ref link;
+            }
+            """;
+
+        WorkFor(Nested(1));
+        Assert.InRange((double)WorkFor(Nested(16)) / WorkFor(Nested(8)), 1, 2 * 1.5);
+
+        string Nested(int depth)
+        {
+            var random = new Random(seed);
+            var place = Enumerable
+                .Range(0, depth)
+                .Select(_ => forms[random.Next(forms.Length)])
+                .Aggregate("new Link()", (inner, form) =>
+                    (form[0] == '(' ? form : "Link." + form).Replace("#", inner, StringComparison.Ordinal)
+                );
+            return Link + Reader($"_ = {place};");
+        }
+    }
+
+    /// <summary>Each layer may call each other one, so four times the layers have 16 times the calls.</summary>
+    [Fact]
+    public void Work_is_in_proportion_to_the_calls_that_a_cached_buffer_may_pass()
+    {
+        WorkFor(Layers(2));
+        Assert.InRange((double)WorkFor(Layers(16)) / WorkFor(Layers(4)), 1, 16 * 1.5);
+
+        static string Layers(int count) =>
+            Reader("")
+            + """
+                interface ILayer { void Write(byte[] page); }
+                class Pages(ILayer below)
+                {
+                    readonly Dictionary<int, byte[]> _pages = new();
+                    readonly List<byte[]> _evicted = new();
+                    [LendsMemory] public byte[] Get(int id) => _pages[id];
+                    public void Put(int id) => _pages[id] = new byte[id];
+                    public void Evict(int id) { _pages.Remove(id, out var page); below.Write(page); _evicted.Add(page); }
+                }
+                """
+            + Repeat(
+                "class Layer#(ILayer next) : ILayer { public void Write(byte[] page) { next.Write(page); next.Write(page); } }",
+                count
+            );
+    }
+
     /// <summary>Each branch may replace the value, so the first one reaches the store only if no statement always replaces it.</summary>
     [Theory]
     [InlineData("", true)]

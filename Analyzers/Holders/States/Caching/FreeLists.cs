@@ -63,13 +63,14 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
             use.Syntax is null || value.Function.Control.IsBefore(overwrite.Syntax!, use.Syntax);
     }
 
-    /// <summary>A call stands for the first uses in its helper.</summary>
+    /// <summary>A call stands for the first uses in its helper. It does so once, since the ways through virtual calls multiply.</summary>
     private List<BytesUse> UsesOf(Node value, int depth, bool leavesFunction) =>
         _ofValue.GetOrCompute((value, depth, leavesFunction), _ =>
             [
                 .. Graphs
                     .Closure([value], part => NextOf(part).Where(MayHaveBytes))
-                    .SelectMany(part => UsesAt(part, depth, leavesFunction)),
+                    .SelectMany(part => UsesAt(part, depth, leavesFunction))
+                    .Distinct(),
             ]
         );
 

@@ -19,13 +19,13 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
     private readonly Dictionary<FlowFunction, bool> _subtracts = [];
     private readonly Dictionary<AccessSlot, List<Count>> _ofContent = [];
-    private readonly ILookup<AccessSlot, Identity> _reads = solver
-        .Counts.Keys.Union(solver.Counts.Count > 0 ? solver.Calls.Keys : Enumerable.Empty<Identity>())
-        .Where(bytes => bytes.Scope is HolderScope)
-        .ToLookup(bytes => ((HolderScope)bytes.Scope).Holder);
+    private readonly HashSet<Identity> _counted = [.. Graphs.Closure(solver.Counts.Keys, InCallers)];
 
     public bool HasReleases { get; } =
         solver.Counts.Values.SelectMany(steps => steps).Any(step => KindOf(step) == CountKind.Release);
+
+    private ILookup<AccessSlot?, Identity> Reads =>
+        field ??= _counted.ToLookup(bytes => (bytes.Scope as HolderScope)?.Holder);
 
     private HashSet<SyntaxNode> Explained =>
         field ??= [
@@ -68,11 +68,11 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 
     /// <summary>The counts of what is read from a holder.</summary>
     public List<Count> OfContent(AccessSlot holder) =>
-        _ofContent.GetOrCompute(holder, _ => [.. _reads[holder].SelectMany(Of)]);
+        _ofContent.GetOrCompute(holder, _ => [.. Reads[holder].SelectMany(Of)]);
 
     /// <summary>The totals that are computed on demand from a holder's content. They count no single store, so no other list has them.</summary>
     public IEnumerable<Count> TotalsOf(AccessSlot holder) =>
-        _reads[holder]
+        Reads[holder]
             .SelectMany(solver.Counts.ListAt)
             .Where(step => IsTotal(step) && step.Fact is SizeFact { IsNegated: false })
             .Select(AtCounter)
@@ -186,8 +186,16 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private IEnumerable<Node> SinksBehind(FlowCall call, SinkKind kind) =>
         graph.Dispatch.TargetsOf(call).SelectMany(target => graph.FunctionOf(target).SinksOf(kind));
 
+    /// <summary>What a function counts of its argument is counted for each caller.</summary>
+    private static IEnumerable<Identity> InCallers(Identity bytes) =>
+        bytes is { Scope: CalleeScope callee, Acquisition: null }
+            ? callee.Callers.Select(caller => caller.Argument.Identity)
+            : [];
+
     private List<Count> Of(Identity bytes)
     {
+        if (!_counted.Contains(bytes))
+            return [];
         if (_counts.TryGetValue(bytes, out var known))
             return known;
         System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
