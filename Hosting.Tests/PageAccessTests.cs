@@ -41,6 +41,22 @@ public sealed class PageAccessTests : HostTest
     }
 
     [Theory]
+    [InlineData("/debug/memory")]
+    [InlineData("/debug/memory/json")]
+    public async Task OutputCacheOfTheApplication_KeepsNoAnswerForOtherCallers(string path)
+    {
+        Builder.Services.AddOutputCache(options => options.AddBasePolicy(policy => policy.Cache()));
+        await StartWithAsync(app =>
+        {
+            app.UseOutputCache();
+            app.MapMemTrace();
+        });
+
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync(path, "Caller", "127.0.0.1")).Status);
+        Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(path, "Caller", Remote)).Status);
+    }
+
+    [Theory]
     [InlineData("/anonymous/json")]
     [InlineData("/policy/json")]
     [InlineData("/group/page/json")]

@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace MemTrace.Hosting;
@@ -19,6 +20,8 @@ internal sealed class PageAccess
     public static RequestDelegate Protect(RequestDelegate handler) =>
         async context =>
         {
+            // The output cache ignores 'no-store'. It would serve old figures, and to callers that are not checked here.
+            context.Features.Get<IOutputCacheFeature>()?.Context.AllowCacheStorage = false;
             if (HasOwnRule(context.GetEndpoint()) || IsLocal(context) || await MeetsFallbackPolicyAsync(context))
                 await handler(context);
             else
