@@ -88,6 +88,23 @@ public sealed class AdmissionTests : HostTest
     }
 
     [Theory]
+    [InlineData("Source=GarbageCollector LimitBytes=200000000 RequestsCollections=false", true)]
+    [InlineData("TraceLimit=200MB", false)]
+    public async Task HeapWithLittleRoom_IsReadOnce_BeforeAnyRefusal(string settings, bool isRead)
+    {
+        await StartAsync($"{settings} CheckInterval=01:00:00", Map);
+        RefusalMonitor monitor = App.Services.GetRequiredService<RefusalMonitor>();
+        HolderReader reader = App.Services.GetRequiredService<HolderReader>();
+
+        monitor.LogChanges();
+        HolderReading? first = reader.Recent;
+        monitor.LogChanges();
+
+        Assert.Equal(isRead, first is not null);
+        Assert.Same(first, reader.Recent);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task FirstRefusal_LogsTheLargestHolders_AndTheRecoveryIsLoggedToo(bool watchesServices)

@@ -74,16 +74,18 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
     private HolderReading? ReadOwn()
     {
         long startedAt = Stopwatch.GetTimestamp();
+        HolderReading? reading;
         using (_own.WatchAll(services))
         {
             _own.Measure();
-            _last = LastOf(_own)?.OrRowsOf(_last);
+            reading = LastOf(_own);
         }
 
+        _last = reading?.OrRowsOf(_last);
         TimeSpan pause = PauseToWorkRatio * Stopwatch.GetElapsedTime(startedAt);
         _pause = pause > s_minPause ? pause : s_minPause;
         Volatile.Write(ref _readAt, Stopwatch.GetTimestamp());
-        return _last;
+        return reading;
     }
 }
 
@@ -94,7 +96,7 @@ internal sealed record HolderReading(MemoryRecount Recount, string? Failure, boo
 {
     public bool IsIncomplete => Failure is not null || Recount.IsIncomplete;
 
-    /// <summary>A reading that has given up has no rows. Those of an earlier one say more.</summary>
+    /// <summary>A reading that has given up has no rows. For the page, those of an earlier one say more.</summary>
     public HolderReading OrRowsOf(HolderReading? earlier) =>
         this is { Failure: not null, Recount.Holders: [] } && earlier is not null
             ? earlier with

@@ -194,7 +194,8 @@ internal static partial class Log
     [LoggerMessage(
         23,
         LogLevel.Warning,
-        "Requests or cache entries are refused, because a limit on memory lacks room."
+        "Requests or cache entries are refused, because a limit on memory lacks room. "
+            + "To keep serving an endpoint that frees memory, give it DisableRateLimiting()."
     )]
     public static partial void RefusalsBegan(this ILogger logger);
 

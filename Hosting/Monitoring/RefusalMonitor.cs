@@ -16,6 +16,10 @@ internal sealed class RefusalMonitor(
     // A reading gives up while the requests that were admitted last still fill the heap.
     private const int MaxReadings = 3;
 
+    // The first reading of a process describes thousands of types. That allocates some 20 MB, which a full heap does not have.
+    private const long RoomAtFirstReading = 256_000_000;
+
+    private bool _hasRead;
     private long _rejections;
     private long _lastRefusedAt;
 
@@ -40,7 +44,12 @@ internal sealed class RefusalMonitor(
 
         if (_readingsLeft > 0)
             LogHolders();
+        else if (!_hasRead && pressure.Measures.Any(IsHeapWithLittleRoom))
+            Read();
     }
+
+    private static bool IsHeapWithLittleRoom(MemoryMeasure measure) =>
+        measure.Kind == MemoryMeasureKind.Heap && measure.LimitBytes - measure.UsedBytes < RoomAtFirstReading;
 
     private static string Describe(RecountedHolder holder) =>
         string.Create(
@@ -58,12 +67,18 @@ internal sealed class RefusalMonitor(
         logger.RefusalsBegan();
     }
 
+    private HolderReading? Read()
+    {
+        _hasRead = true;
+        return reader.ReadNow();
+    }
+
     private void LogHolders()
     {
         _readingsLeft--;
 
         // The last reading may be older than the flood.
-        HolderReading? reading = reader.ReadNow();
+        HolderReading? reading = Read();
         MemoryRecount? recount = reading?.Recount;
         if (reading is { IsIncomplete: true } && _readingsLeft > 0)
             return;
