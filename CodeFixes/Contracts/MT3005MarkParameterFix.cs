@@ -16,9 +16,8 @@ public sealed class MT3005MarkParameterFix() : MemTraceFix("MT3005")
     {
         yield return new FixProposal($"Add [ReportsMemory] to '{fault.Node.FirstAncestorOrSelf<ParameterSyntax>()?.Identifier.ValueText}'", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member)
         {
-            // Without 'When', the bytes that a method refuses would pass as counted.
             NeedsReview = fault.Node.FirstAncestorOrSelf<ParameterSyntax>() is { } parameter
-                && Ownership.MayRefuse(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!),
+                && Ownership.HasUnclearResult(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!),
         };
     }
 
@@ -26,7 +25,7 @@ public sealed class MT3005MarkParameterFix() : MemTraceFix("MT3005")
     {
         if (fault.Node.AncestorsAndSelf().OfType<ParameterSyntax>().FirstOrDefault() is not { } parameter)
             yield break;
-        var mark = MarkEdits.Text(MemoryAttributeKind.Reports, PortionOf(fault.In(parameter)));
+        var mark = MarkEdits.Text(MemoryAttributeKind.Reports, PortionOf(fault.In(parameter)), Ownership.WhenOf(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!));
         yield return new SourceEdit(fault.Source).Add(parameter, mark);
         if (parameter.Parent is BaseParameterListSyntax { Parent: MemberDeclarationSyntax member } list && BaseDeclarations.Of(fault, member) is { Count: > 0 } above)
             yield return HandOn.Marked(fault, [parameter, .. BaseDeclarations.Parameters(above, list.Parameters.IndexOf(parameter))], mark);

@@ -33,9 +33,7 @@ internal static class Ownership
     /// <c>Try…</c> method says which result means that.
     /// </summary>
     public static bool NeedsReview(Fault fault) =>
-        KeepersOf(fault)
-            .Take(1)
-            .Any(keeper => (MayRefuse(keeper) && !IsOfTryMethod(keeper)) || OnlyMovesTheFinding(fault, keeper));
+        KeepersOf(fault).Take(1).Any(keeper => HasUnclearResult(keeper) || OnlyMovesTheFinding(fault, keeper));
 
     /// <summary>A class that counts nothing cannot keep the contract for a plain copy. A run that edits only attributes wants it anyway.</summary>
     private static bool OnlyMovesTheFinding(Fault fault, ISymbol keeper) =>
@@ -47,7 +45,13 @@ internal static class Ownership
         && fault.Updates.Count == 0
         && !BuildProperties.FixesOnlyAttributes(fault.Source.Document.Project.AnalyzerOptions);
 
-    public static bool MayRefuse(ISymbol keeper) =>
+    /// <summary>A method named <c>Try…</c> takes nothing if it returns false.</summary>
+    public static bool? WhenOf(ISymbol keeper) => MayRefuse(keeper) && IsOfTryMethod(keeper) ? true : null;
+
+    /// <summary>Any other method that returns a Boolean may refuse too. Its bytes would then pass as counted.</summary>
+    public static bool HasUnclearResult(ISymbol keeper) => MayRefuse(keeper) && !IsOfTryMethod(keeper);
+
+    private static bool MayRefuse(ISymbol keeper) =>
         keeper is IParameterSymbol { ContainingSymbol: IMethodSymbol method } && ResultTypes.IsBoolean(method);
 
     private static bool IsOfTryMethod(ISymbol parameter) =>
@@ -86,7 +90,7 @@ internal static class Ownership
         select new Declaration(
             node,
             keeper is IPropertySymbol && node is ParameterSyntax ? "property: " : "",
-            When: MayRefuse(keeper) && IsOfTryMethod(keeper) ? true : null
+            When: WhenOf(keeper)
         );
 
     private static bool IsOwner(MemoryContracts contracts, ISymbol keeper) =>
