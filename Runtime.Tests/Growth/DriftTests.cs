@@ -34,6 +34,18 @@ public sealed class DriftTests : MeasuringTest
         );
     }
 
+    [Theory]
+    [InlineData(300)]
+    [InlineData(-300)]
+    public void GaugeOnTheRoot_IsNamedByItsOwnersClass(int bytesPerRun)
+    {
+        long used = 1_000_000;
+        Root.Gauge(this, _ => 5000);
+        Root.Gauge(_broker, _ => used);
+
+        Assert.EndsWith(".\nLook at the gauge of Broker.", Root.Repeat(() => used += bytesPerRun, _broker).Failure());
+    }
+
     [Fact]
     public void LostReleaseOfVaryingSize_IsFound()
     {

@@ -11,6 +11,7 @@ internal sealed class CountHistory
     private readonly Registration<long>[] _gauges;
     private readonly HashSet<MemoryTrace> _nodes = [];
     private readonly Dictionary<int, Dictionary<MemoryTrace, long>> _readings = [];
+    private readonly Dictionary<int, long[]> _gaugeReadings = [];
 
     /// <param name="tops">The measured node, and the roots of other trees that count for the same program.</param>
     /// <param name="gauges">The gauges at and below them that belong to no other test.</param>
@@ -30,9 +31,29 @@ internal sealed class CountHistory
             ReadNode(top, top, counts, ownCaches);
 
         // The trace has no negative figure of a gauge, and a repeated release soon leads to one.
-        foreach (Registration<long> gauge in _gauges)
-            Add(counts, gauge.Node, gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes);
+        _gaugeReadings[runs] = Array.ConvertAll(_gauges, gauge =>
+            gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes
+        );
+        foreach ((Registration<long> gauge, long bytes) in _gauges.Zip(_gaugeReadings[runs]))
+            Add(counts, gauge.Node, bytes);
     }
+
+    /// <summary>The classes whose gauges move in a direction, at one of these nodes.</summary>
+    public string[] FindGaugeOwners(MemoryTrace[] nodes, int[] runs, int direction) =>
+        [
+            .. _gauges
+                .Where(
+                    (gauge, at) =>
+                        nodes.Contains(gauge.Node)
+                        && new Series(runs, Array.ConvertAll(runs, run => _gaugeReadings[run][at]))
+                            is { IsSteady: true } bytes
+                        && direction * bytes.MeanPace > 0
+                )
+                .Select(gauge => gauge.ReadOwner())
+                .OfType<object>()
+                .Select(owner => HolderNames.OfType(owner as Type ?? owner.GetType()))
+                .Distinct(),
+        ];
 
     /// <summary>The nodes whose counts rise or fall steadily between these readings.</summary>
     public MovingCount[] FindMoving(int[] runs) =>

@@ -3,9 +3,10 @@ namespace MemTrace;
 /// <summary>A steady change of the count that the rows do not explain.</summary>
 /// <param name="BytesPerRun">Negative if the count falls.</param>
 /// <param name="Paths">The nodes that may have the fault, the likeliest first.</param>
-internal sealed record Drift(double BytesPerRun, string[] Paths)
+/// <param name="GaugeOwners">The classes whose gauges move at a root, since its name says nothing about them.</param>
+internal sealed record Drift(double BytesPerRun, string[] Paths, string[] GaugeOwners)
 {
-    private static readonly Drift s_none = new(0, []);
+    private static readonly Drift s_none = new(0, [], []);
 
     /// <param name="counts">The counts.</param>
     /// <param name="runs">The readings that are judged. They span the last interval of the rows.</param>
@@ -18,7 +19,7 @@ internal sealed record Drift(double BytesPerRun, string[] Paths)
 
         // Bytes that only go from one node to another are no drift.
         double net = rise.BytesPerRun + fall.BytesPerRun;
-        return Math.Abs(net) < 1 ? s_none : new(net, (net > 0 ? rise : fall).Paths);
+        return Math.Abs(net) < 1 ? s_none : (net > 0 ? rise : fall) with { BytesPerRun = net };
 
         Drift FindIn(int direction)
         {
@@ -34,7 +35,12 @@ internal sealed record Drift(double BytesPerRun, string[] Paths)
             double unexplained = Math.Max(0, direction * count.LastPace - rows.Explain(count));
             return new(
                 direction * unexplained,
-                [.. suspects.OrderByDescending(one => direction * BeyondItsRow(one)).Select(one => one.Node.Path)]
+                [.. suspects.OrderByDescending(one => direction * BeyondItsRow(one)).Select(one => one.Node.Path)],
+                counts.FindGaugeOwners(
+                    [.. suspects.Select(one => one.Node).Where(node => node.Parent is null)],
+                    runs,
+                    direction
+                )
             );
         }
 

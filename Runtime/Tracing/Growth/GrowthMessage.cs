@@ -23,6 +23,8 @@ internal static class GrowthMessage
             yield return $"{count} rises {amount}, beyond what the roots hold. A release is lost.";
         if (drift.BytesPerRun < 0)
             yield return $"{count} falls {amount}, beyond what the roots drop. A release is repeated.";
+        if (drift.GaugeOwners is not [])
+            yield return $"Look at the gauge of {Join(" or ", drift.GaugeOwners)}.";
     }
 
     public static string Describe(GrowingHolder row)
