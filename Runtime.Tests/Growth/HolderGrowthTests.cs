@@ -45,6 +45,9 @@ public sealed class HolderGrowthTests : MeasuringTest
         List<object> keysOutsideTheRoots = [];
 
         Assert.Null(Root.MeasureGrowth(() => Add(new object()), table).Failure());
+
+        // Dead entries may be left, and another test's collection would remove them while the live ones are added.
+        table.Clear();
         Assert.Contains(
             "1 Byte[]",
             Root.MeasureGrowth(() => keysOutsideTheRoots.Add(Add(new object())), table).Failure()
@@ -75,6 +78,18 @@ public sealed class HolderGrowthTests : MeasuringTest
             Assert.Single(growth.Holders).Types.Select(type => (type.Name, type.CountPerRun, type.BytesPerRun))
         );
         Assert.StartsWith($"{growth.Holders[0]}\n", growth.ToString());
+    }
+
+    [Fact]
+    public void EventOfAWrapper_NamesItsRow_AndIsAcceptedByEitherName()
+    {
+        var map = new LockedMap<int>(0);
+
+        MemoryGrowth growth = Root.Repeat(() => map.Changed += new List<int>().Clear, new Catalog(map));
+
+        Assert.Equal("LockedMap.Changed", Assert.Single(growth.Holders).Name);
+        Assert.Null(growth.Without("LockedMap.Changed").Failure());
+        Assert.Null(growth.Without("Catalog.Prices").Failure());
     }
 
     /// <summary>The names of their fields are internal to .NET.</summary>

@@ -42,6 +42,10 @@ namespace Shop
         private readonly Lock _lock = new();
         private readonly object _monitor = new();
         private readonly ConcurrentDictionary<int, T> _map = new() { [0] = value };
+
+        public event Action? Changed;
+
+        public void Notify() => Changed?.Invoke();
     }
 
     internal sealed record Catalog(object Prices, Uri? Source = null, Version? Version = null);

@@ -7,6 +7,9 @@ namespace MemTrace;
 /// <summary>How the runtime lays objects out on the heap. Sizes are bytes.</summary>
 internal static class HeapLayout
 {
+    public const BindingFlags Declared =
+        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
     /// <summary>An object has two words of header, and at least one of content.</summary>
     public static long OfObject(long contentBytes) =>
         2 * nint.Size + Math.Max(nint.Size, (contentBytes + nint.Size - 1) & -nint.Size);
@@ -26,8 +29,7 @@ internal static class HeapLayout
     /// <summary>The instance fields, with the inherited ones.</summary>
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "A field that is trimmed takes no memory.")]
     public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
-        type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-            .Concat(type.BaseType is { } parent ? FieldsOf(parent) : []);
+        type.GetFields(Declared).Concat(type.BaseType is { } parent ? FieldsOf(parent) : []);
 
     public static Type DefinitionOf(Type type) => type.IsGenericType ? type.GetGenericTypeDefinition() : type;
 

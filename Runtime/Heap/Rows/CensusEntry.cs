@@ -16,6 +16,6 @@ internal readonly record struct CensusEntry(
     long SpareBytes = 0
 )
 {
-    /// <summary>If the row is a container's service, the field through which the walk has reached it.</summary>
+    /// <summary>If the row is a container's service or the event of an inner class, the field through which the walk has reached it.</summary>
     public string? Field { get; init; }
 }

@@ -87,7 +87,10 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
         // An earlier pass has judged the first holders, and it saw the references to them.
         if (type.Facts.Holder is not null && !(turns.HasBegun && IsDataOfDouble(type.Facts, site)))
         {
-            if (type.IsLongLived && type.TryAddHolder(site.Region.IsCollection ? site.Region.Owner : null))
+            if (
+                type.IsLongLived
+                && type.TryAddHolder(site.Region.Field is { IsCollection: true } ? site.Region.Owner : null)
+            )
                 return new(Turn.Holders, site.Region);
             if (type.IsShard)
                 return new(Turn.Caches, site.Region);

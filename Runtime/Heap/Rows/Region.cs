@@ -17,7 +17,7 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     /// <summary>The class that has the field. Only the end of the walk tells whether it is long-lived.</summary>
     public RowType? Owner { get; init; }
 
-    public bool IsCollection { get; init; }
+    public HolderField? Field { get; init; }
 
     /// <summary>Whether it is a service that the program refers to. Its name then holds only if a container has that service too.</summary>
     public bool IsBehindField { get; init; }

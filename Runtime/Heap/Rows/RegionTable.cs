@@ -34,7 +34,7 @@ internal sealed class RegionTable
             new Region(holder.Fields[field].Name, above, isPool ? RegionKind.Pool : RegionKind.Program)
             {
                 Owner = type,
-                IsCollection = holder.Fields[field].IsCollection,
+                Field = holder.Fields[field],
                 Turn =
                     isPool ? Turn.Rest
                     : isCache ? Turn.Caches

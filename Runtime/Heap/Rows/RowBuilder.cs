@@ -103,6 +103,9 @@ internal static class RowBuilder
         bool isBelowAName = source == NamedBy.Service && above.NamedBy is NamedBy.Service or NamedBy.Program;
         bool isPartOfAField = region.Owner is { Facts.Holder.IsInner: true } && above.NamedBy == NamedBy.Program;
         bool isOfDouble = source == NamedBy.Double || (source == NamedBy.Service && above.IsOfDouble);
+        if (isPartOfAField && region.Field!.IsEvent)
+            return new Label(region.Name!, source, hasBuffers) { Field = above.Name };
+
         return region.Name is null || isBelowAName || isPartOfAField
             ? above with
             {

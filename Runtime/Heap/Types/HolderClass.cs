@@ -11,7 +11,7 @@ namespace MemTrace;
 /// <param name="IsCache">Whether it has its bytes before other holders.</param>
 /// <param name="HasOwnInterface">Whether it implements an interface of the program.</param>
 internal sealed record HolderClass(
-    (string Name, bool IsCollection)[] Fields,
+    HolderField[] Fields,
     bool HasCollection,
     bool IsInner,
     bool IsCache,
@@ -35,7 +35,11 @@ internal sealed record HolderClass(
         Type[] contents = [.. fields.Select(field => field.FieldType).Where(one => !IsAccessory(one))];
         bool wrapsOneCollection = contents is [var only] && (only.IsArray || IsCollection(only));
         return new(
-            Array.ConvertAll(fields, field => (HolderNames.OfField(field, type), IsCollection(field.FieldType))),
+            Array.ConvertAll(fields, field => new HolderField(
+                HolderNames.OfField(field, type),
+                IsCollection(field.FieldType),
+                IsEvent(field)
+            )),
             contents.Any(IsCollection),
             IsInner: wrapsOneCollection || type.IsNested || IsCollection(type),
             CacheClasses.Includes(type),
@@ -50,6 +54,16 @@ internal sealed record HolderClass(
             : (type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable)))
                 || type.Namespace is "System.Threading.Channels" or "System.IO.Pipelines";
 
+    // The compiler gives an event's field the name of the event.
+    [UnconditionalSuppressMessage(
+        "Trimming",
+        "IL2075",
+        Justification = "Nothing subscribes to an event that is trimmed."
+    )]
+    private static bool IsEvent(FieldInfo field) =>
+        field.FieldType.IsAssignableTo(typeof(Delegate))
+        && field.DeclaringType!.GetEvent(field.Name, HeapLayout.Declared) is not null;
+
     // What a wrapper needs beside its collection: a lock, a name, a callback or a comparer.
     private static bool IsAccessory(Type type) =>
         type == typeof(object)
@@ -58,3 +72,8 @@ internal sealed record HolderClass(
         || type.IsAssignableTo(typeof(Delegate))
         || type.Name is "IComparer`1" or "IEqualityComparer`1";
 }
+
+/// <param name="Name">The name of its row.</param>
+/// <param name="IsCollection">Whether it has any number of elements.</param>
+/// <param name="IsEvent">Whether it has the subscribers of an event. They are no part of an inner class, so it names their row there too.</param>
+internal sealed record HolderField(string Name, bool IsCollection, bool IsEvent);

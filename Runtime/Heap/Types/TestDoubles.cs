@@ -9,8 +9,6 @@ namespace MemTrace;
 internal static class TestDoubles
 {
     private const string Trimmed = "The program cannot call a member that is trimmed, so that makes no double.";
-    private const BindingFlags Declared =
-        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     // Any class may be disposed, compared or hosted. That does not make it a replacement for another.
     private static readonly string[] s_commonTypes =
@@ -63,7 +61,7 @@ internal static class TestDoubles
 
     // The interfaces that the class adds, and the classes whose members it overrides.
     private static IEnumerable<Type> ReplacedBy(Type type) =>
-        type.GetMethods(Declared)
+        type.GetMethods(HeapLayout.Declared)
             .Where(method => method.IsVirtual && !s_commonMembers.Contains(method.Name))
             .Select(method => method.GetBaseDefinition().DeclaringType!)
             .Concat(type.GetInterfaces().Except(type.BaseType?.GetInterfaces() ?? []));

@@ -25,7 +25,7 @@ public sealed class RecountedHolder
 
     internal BufferSums Buffers { get; }
 
-    /// <summary>If it is a container's service, the fields through which the walk has reached it.</summary>
+    /// <summary>If it is a container's service or the event of an inner class, the fields through which the walk has reached it.</summary>
     internal string[] Fields { get; init; } = [];
 
     /// <inheritdoc cref="HolderNames.IsExact"/>
