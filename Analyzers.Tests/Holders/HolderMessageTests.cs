@@ -83,6 +83,33 @@ public sealed class HolderMessageTests
         Assert.EndsWith(advice, MessageOf(findings));
     }
 
+    [Theory]
+    [InlineData("trace.Add(bytes.Length); _kept.Add(bytes); trace.Subtract(bytes.Length);", "they outlive their count")]
+    [InlineData("if (id > 0) trace.Add(bytes.Length); _kept.Add(bytes);", "they bypass their count")]
+    [InlineData("if (!trace.TryAdd(bytes.Length)) _kept.Add(bytes);", "their count was refused")]
+    [InlineData("outbox.Add(bytes); _kept.Add(bytes);", "they are counted only while 'Outbox._queue' has them")]
+    public async Task CountThatMissesAHolder_IsExplained(string code, string reason)
+    {
+        var source = $$"""
+            {{Cache}}
+            public class Outbox(MemoryTrace trace)
+            {
+                private readonly Queue<byte[]> _queue = [];
+                public void Add(byte[] bytes) { trace.Add(bytes.Length); _queue.Enqueue(bytes); }
+                public void Send() => trace.Subtract(_queue.Dequeue().Length);
+            }
+            public class Reader(ICache cache, Outbox outbox, MemoryTrace trace)
+            {
+                private readonly List<byte[]> _kept = [];
+                public void Read(int id) { var bytes = cache.Bytes(id); {{code}} }
+            }
+            """;
+
+        var findings = await AllAnalyzers.RunAsync(Project("App", source), new([]));
+
+        Assert.Contains($", and {reason} (", MessageOf(findings.Where(finding => finding.Id == "MT1010")));
+    }
+
     private static string MessageOf(IEnumerable<Diagnostic> findings) =>
         Assert.Single(findings).GetMessage(CultureInfo.InvariantCulture);
 }
