@@ -32,6 +32,22 @@ public sealed class MemberContractTests
         Assert.Equal(new PortionContract(portion), contract.Tracks);
     }
 
+    [Theory]
+    [InlineData("=> _kept;", true)]
+    [InlineData("{ return this._kept; }", true)]
+    [InlineData("{ lock (this) return _kept; }", true)]
+    [InlineData("{ var kept = _kept; return kept; }", true)]
+    [InlineData("{ object kept; kept = _kept; return kept; }", true)]
+    [InlineData("{ ObjectDisposedException.ThrowIf(_other is null, this); return _kept; }", true)]
+    [InlineData("{ var kept = _kept; kept = _other; return kept; }", false)]
+    [InlineData("{ if (_other is null) return _kept; return _other; }", false)]
+    [InlineData("{ object Old() => _kept; return _other; }", false)]
+    public void Field_ThatIsTheOnlyResultOfAnOwningProperty_Owns(string getter, bool owns)
+    {
+        var contract = Contract($$"""public class C { object _kept = 1, _other = 2; [OwnsMemory] public object P { get {{getter}} set => _kept = value; } }""", "_kept");
+        Assert.Equal(owns, contract.Owns is not null);
+    }
+
     [Fact]
     public void Method_WithReceiverAttributes_HasThem()
     {

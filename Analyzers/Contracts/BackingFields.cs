@@ -13,18 +13,29 @@ internal static class BackingFields
 {
     public static IEnumerable<ISymbol> Of(IPropertySymbol property)
     {
-        if (property.GetMethod?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is not { } getter || getter.Result is not { } returned)
+        if (property.GetMethod?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is not { } getter || ResultsOf(getter) is not [var returned])
             return [];
         var kept = returned is ConditionalExpressionSyntax either && property.IsIndexer ? new[] { either.WhenTrue, either.WhenFalse } : new[] { returned };
         return kept.Select(value => Kept(property, value)).OfType<ISymbol>();
     }
+
+    private static ExpressionSyntax[] ResultsOf(SyntaxNode getter) =>
+    [
+        .. from code in getter.OwnNodes.Prepend(getter)
+           let result = (code as ArrowExpressionClauseSyntax)?.Expression ?? (code as ReturnStatementSyntax)?.Expression
+           where result is not null
+           select result.Meant,
+    ];
 
     /// <summary>The field itself, or of an indexer, <c>get => _pages[i];</c>, the collection that it looks into.</summary>
     private static ISymbol? Kept(IPropertySymbol property, ExpressionSyntax value)
     {
         var slot = property.IsIndexer ? value as ElementAccessExpressionSyntax : null;
         return MemberNames.WrittenIn(slot?.Expression ?? value) is { } name
-            ? property.ContainingType.GetMembers(name).FirstOrDefault(member => member is { DeclaredAccessibility: Accessibility.Private, Field: { } field } && SymbolEqualityComparer.Default.Equals(slot is null ? field.Type : HeldIn(field.Type), property.Type))
+            ? property.ContainingType.GetMembers(name).FirstOrDefault(member => IsPrivateStore(member) && SymbolEqualityComparer.Default.Equals(slot is null ? member.HeldType() : HeldIn(member.HeldType()), property.Type))
             : null;
     }
+
+    private static bool IsPrivateStore(ISymbol member) =>
+        member.DeclaredAccessibility == Accessibility.Private && (member is IFieldSymbol || (member as IPropertySymbol)?.IsAutomatic() == true);
 }

@@ -17,8 +17,5 @@ internal static class Expressions
 
         /// <summary>What the expression stands for: of a local that is set once, what it is set to.</summary>
         public ExpressionSyntax Meant => expression.Bare is IdentifierNameSyntax name && Locals.ValueOf(name) is { } value ? value.Meant : expression.Bare;
-
-        /// <summary>Where the value is used: of what such a local is set to, the only place that names it.</summary>
-        public ExpressionSyntax Used => expression.Parent is ParenthesizedExpressionSyntax around ? around.Used : Locals.UsesOf(expression) is [var only] ? only.Used : expression;
     }
 }

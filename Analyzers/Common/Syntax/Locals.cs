@@ -14,19 +14,6 @@ internal static class Locals
     /// <summary>What the local that is named is set to; null where the name is something else.</summary>
     public static ExpressionSyntax? ValueOf(IdentifierNameSyntax name) => DeclarationOf(name) is { } local && ValueOf(local) is { } value && value.Span.End <= name.SpanStart ? value : null;
 
-    /// <summary>Where the local is read that is set to the value; nothing where no such local is.</summary>
-    public static IdentifierNameSyntax[] UsesOf(ExpressionSyntax value) => Given(value) is { } local && ValueOf(local) == value
-        ? [.. NamesIn(ScopeOf(local), local.Identifier.ValueText).Where(name => !IsOfMember(name) && name.SpanStart >= value.Span.End)]
-        : [];
-
-    /// <summary>The local that is declared with the value, or set to it, whatever else it is set to; null where none is.</summary>
-    public static VariableDeclaratorSyntax? Given(SyntaxNode value) => value.Parent switch
-    {
-        EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent.Parent: LocalDeclarationStatementSyntax } local } => local,
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression, Parent: ExpressionStatementSyntax, Left: IdentifierNameSyntax name } set when set.Right == value => DeclarationOf(name),
-        _ => null,
-    };
-
     /// <summary>Where the local can be named.</summary>
     public static SyntaxNode ScopeOf(VariableDeclaratorSyntax local) => local.Ancestors().First(static scope => scope is BlockSyntax or SwitchStatementSyntax or CompilationUnitSyntax);
 
