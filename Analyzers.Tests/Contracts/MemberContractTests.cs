@@ -67,13 +67,13 @@ public sealed class MemberContractTests
         var contract = Contract(
             "public class C { public bool M(int plain, [ReportsMemory(MemoryPortion.Dangling, When = true)] object a, [ReleasesMemory] object b, [OwnsMemory(MemoryPortion.None)] object c, [SharesMemory] object d) => true; }", "M");
         Assert.Equal(5, contract.Parameters.Length);
-        Assert.Same(ParameterContract.None, contract.Parameter(0));
+        Assert.Same(MemoryMarks.None, contract.Parameter(0));
         Assert.Equal(new PortionContract(Dangling, true), contract.Parameter(1).Reports);
         Assert.True(contract.Parameter(2).Releases);
         Assert.Equal(new PortionContract(None), contract.Parameter(3).Owns);
         Assert.True(contract.Parameter(4).Shares);
-        Assert.Same(ParameterContract.None, contract.Parameter(5));
-        Assert.Same(ParameterContract.None, contract.Parameter(-1));
+        Assert.Same(MemoryMarks.None, contract.Parameter(5));
+        Assert.Same(MemoryMarks.None, contract.Parameter(-1));
     }
 
     [Theory]
@@ -212,7 +212,7 @@ public sealed class MemberContractTests
         Assert.Null(contract.ReportsReceiver);
         Assert.False(contract.ReleasesReceiver);
         Assert.False(contract.SharesReceiver);
-        Assert.Equal(new ParameterContract(null, new PortionContract(Dangling), true, new PortionContract(All), true), contract.Parameter(0));
+        Assert.Equal(new MemoryMarks(null, new PortionContract(Dangling), true, new PortionContract(All), true, null, false), contract.Parameter(0));
         Assert.NotNull(contract.Tracks);
     }
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;
@@ -24,7 +23,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
         IMethodSymbol { IsExtensionMethod: true } method => ReadExtension(method),
         IMethodSymbol method => MarksOf(method).ToMember(ParametersOf(method)),
         IPropertySymbol property => MarksOf(property).ToMember(ParametersOf(property.Parameters, property)),
-        IFieldSymbol field => MarksOf(field).ToMember(ImmutableArray<ParameterContract>.Empty),
+        IFieldSymbol field => MarksOf(field).ToMember(ImmutableArray<MemoryMarks>.Empty),
         _ => MemberContract.None,
     };
 
@@ -44,41 +43,8 @@ internal sealed class ContractReader(AnnotationTable annotations)
         if (ReferenceEquals(own, MemberContract.None))
             return inherited;
 
-        var parameters = own.Parameters.Length < inherited.Parameters.Length ? inherited.Parameters : own.Parameters;
-        for (var ordinal = 0; ordinal < parameters.Length; ordinal++)
-            parameters = parameters.SetItem(ordinal, Merge(own.Parameter(ordinal), inherited.Parameter(ordinal)));
-        return new MemberContract(
-            own.Tracks ?? inherited.Tracks,
-            own.ReportsReceiver ?? inherited.ReportsReceiver,
-            own.ReleasesReceiver || inherited.ReleasesReceiver,
-            own.SharesReceiver || inherited.SharesReceiver,
-            own.ChangesReceiver || inherited.ChangesReceiver,
-            own.Bytes ?? inherited.Bytes,
-            own.Owns ?? inherited.Owns,
-            parameters)
-        {
-            Lends = own.Lends || inherited.Lends,
-            GrowingOnly = own.Lends ? own.GrowingOnly : inherited.GrowingOnly,
-            Counts = own.Counts || inherited.Counts,
-        };
-    }
-
-    private static ParameterContract Merge(ParameterContract own, ParameterContract inherited)
-    {
-        if (ReferenceEquals(inherited, ParameterContract.None))
-            return own;
-        if (ReferenceEquals(own, ParameterContract.None))
-            return inherited;
-        return new ParameterContract(
-            own.Tracks ?? inherited.Tracks,
-            own.Reports ?? inherited.Reports,
-            own.Releases || inherited.Releases,
-            own.Owns ?? inherited.Owns,
-            own.Shares || inherited.Shares)
-        {
-            Lends = own.Lends || inherited.Lends,
-            GrowingOnly = own.Lends ? own.GrowingOnly : inherited.GrowingOnly,
-        };
+        var ordinals = Enumerable.Range(0, Math.Max(own.Parameters.Length, inherited.Parameters.Length));
+        return new(own.Marks.Or(inherited.Marks), [.. ordinals.Select(ordinal => own.Parameter(ordinal).Or(inherited.Parameter(ordinal)))]);
     }
 
     /// <summary>The receiver of an extension method is its first parameter, also where the method came from an extension block.</summary>
@@ -87,15 +53,10 @@ internal sealed class ContractReader(AnnotationTable annotations)
         var contract = MarksOf(method).ToMember(ParametersOf(method));
         if (contract is { ReportsReceiver: null, ReleasesReceiver: false, SharesReceiver: false, Owns: null })
             return contract;
-        var receiver = new ParameterContract(null, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver);
-        return contract with
-        {
-            ReportsReceiver = null,
-            Owns = null,
-            ReleasesReceiver = false,
-            SharesReceiver = false,
-            Parameters = contract.Parameters.SetItem(0, Merge(contract.Parameter(0), receiver)),
-        };
+        var receiver = MemoryMarks.None with { Reports = contract.ReportsReceiver, Releases = contract.ReleasesReceiver, Owns = contract.Owns, Shares = contract.SharesReceiver };
+        return new(
+            contract.Marks with { Reports = null, Releases = false, Owns = null, Shares = false },
+            contract.Parameters.SetItem(0, contract.Parameter(0).Or(receiver)));
     }
 
     private static IMethodSymbol Defining(IMethodSymbol method) => method.PartialDefinitionPart ?? method;
@@ -162,7 +123,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
             return marks;
 
         // `[field: OwnsMemory]`, `[field: MemoryBytes]`, and the positional parameter of a record: the property is where the copy is kept.
-        if (property.BackingField is { } field)
+        if (property.BackingField() is { } field)
             marks = marks.Or(MemoryMarks.Read(field.GetAttributes()));
         return marks.Owns is null && PositionalParameter(property) is { } parameter
             ? marks.Or(MemoryMarks.None with { Owns = MemoryMarks.Read(parameter.GetAttributes()).Owns })
@@ -200,16 +161,16 @@ internal sealed class ContractReader(AnnotationTable annotations)
             .Or(MemoryMarks.None with { Tracks = MemoryMarks.Read(method.GetReturnTypeAttributes()).Tracks })
             .Or(annotations.For(method, -1));
 
-    private ImmutableArray<ParameterContract> ParametersOf(IMethodSymbol method) => ParametersOf(
+    private ImmutableArray<MemoryMarks> ParametersOf(IMethodSymbol method) => ParametersOf(
         method.Parameters,
         method.MethodKind == MethodKind.DelegateInvoke ? method.ContainingType : method);
 
-    private ImmutableArray<ParameterContract> ParametersOf(ImmutableArray<IParameterSymbol> parameters, ISymbol owner)
+    private ImmutableArray<MemoryMarks> ParametersOf(ImmutableArray<IParameterSymbol> parameters, ISymbol owner)
     {
         if (parameters.IsEmpty)
-            return ImmutableArray<ParameterContract>.Empty;
+            return ImmutableArray<MemoryMarks>.Empty;
 
-        var contracts = ImmutableArray.CreateBuilder<ParameterContract>(parameters.Length);
+        var contracts = ImmutableArray.CreateBuilder<MemoryMarks>(parameters.Length);
         foreach (var parameter in parameters)
         {
             var marks = MarksOf(owner, parameter);

@@ -64,7 +64,6 @@ internal sealed class MemoryContracts
         _single = MarkedMembers.Single(marked);
         _releasable = MarkedMembers.Releasable(compilation, marked, _reportable);
         _releasableByProgram = MarkedMembers.Releasable(compilation, marked.RemoveAll(static one => IsArrayPool(one.member.ContainingType)), _reportable);
-        HasOwningBases = marked.Any(static one => one.Item2.Owns is not null && one.member is { IsStatic: false, ContainingType: { IsSealed: false, DeclaringSyntaxReferences.IsEmpty: false } });
         HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Counts || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
         AmountNames = MarkedMembers.AmountNames(marked);
         _returned = MarkedMembers.Returned(marked);
@@ -82,9 +81,6 @@ internal sealed class MemoryContracts
 
     /// <summary>The members with attributes or annotations, in source and in references.</summary>
     public ImmutableArray<ISymbol> Members { get; }
-
-    /// <summary>Some type in source owns copies, and others may derive from it.</summary>
-    public bool HasOwningBases { get; }
 
     /// <summary>Some member reports, or takes over a report. Not so where only buffer pools are annotated.</summary>
     public bool HasReports { get; }

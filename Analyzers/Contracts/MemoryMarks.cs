@@ -4,6 +4,13 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Contracts;
 
 /// <summary>All attributes on one target: a member, a parameter, or a delegate. The first of a kind counts.</summary>
+/// <param name="Tracks">The result is a copy, or an <c>out</c> parameter brings one out.</param>
+/// <param name="Reports">The call reports the receiver or the argument (or the copy that a number was computed from).</param>
+/// <param name="Releases">The call releases the receiver or the argument.</param>
+/// <param name="Owns">A field or property takes over what is stored in it, or the callee its argument.</param>
+/// <param name="Shares">The result stands for the same bytes as the receiver or the argument.</param>
+/// <param name="Bytes">The value counts bytes of this portion of the instance (static or extension method: of the first parameter).</param>
+/// <param name="Changes">The call changes how many bytes the receiver holds.</param>
 internal sealed record MemoryMarks(
     PortionContract? Tracks,
     PortionContract? Reports,
@@ -15,10 +22,13 @@ internal sealed record MemoryMarks(
 {
     public static readonly MemoryMarks None = new(null, null, false, null, false, null, false);
 
+    /// <summary>The result or an <c>out</c> parameter is a borrow.</summary>
     public bool Lends { get; init; }
 
+    /// <summary>Only those holders of the borrow are checked that can grow.</summary>
     public bool GrowingOnly { get; init; }
 
+    /// <summary>The field or property is a counter of bytes.</summary>
     public bool Counts { get; init; }
 
     public static MemoryMarks Read(ImmutableArray<AttributeData> attributes)
@@ -70,11 +80,25 @@ internal sealed record MemoryMarks(
         };
     }
 
-    public ParameterContract ToParameter() =>
-        Equals(None) ? ParameterContract.None : new ParameterContract(Tracks, Reports, Releases, Owns, Shares) { Lends = Lends, GrowingOnly = GrowingOnly };
+    public MemoryMarks ToParameter() => Equals(None) ? None : this with { Bytes = null, Changes = false, Counts = false };
 
-    public MemberContract ToMember(ImmutableArray<ParameterContract> parameters) =>
-        Equals(None) && parameters.All(static parameter => ReferenceEquals(parameter, ParameterContract.None))
-            ? MemberContract.None
-            : new MemberContract(Tracks, Reports, Releases, Shares, Changes, Bytes, Owns, parameters) { Lends = Lends, GrowingOnly = GrowingOnly, Counts = Counts };
+    public MemberContract ToMember(ImmutableArray<MemoryMarks> parameters) =>
+        Equals(None) && parameters.All(static parameter => ReferenceEquals(parameter, None)) ? MemberContract.None : new(this, parameters);
+
+    public List<MemoryMark> ToList()
+    {
+        MemoryMark?[] kinds =
+        [
+            Tracks is { } tracks ? new(MemoryAttributeKind.Tracks, tracks.Portion, tracks.When) : null,
+            Reports is { } reports ? new(MemoryAttributeKind.Reports, reports.Portion, reports.When) : null,
+            Releases ? new(MemoryAttributeKind.Releases) : null,
+            Owns is { } owns ? new(MemoryAttributeKind.Owns, owns.Portion, owns.When) : null,
+            Shares ? new(MemoryAttributeKind.Shares) : null,
+            Bytes is { } portion ? new(MemoryAttributeKind.Bytes, portion) : null,
+            Changes ? new(MemoryAttributeKind.Changes) : null,
+            Lends ? new(MemoryAttributeKind.Lends, GrowingOnly: GrowingOnly) : null,
+            Counts ? new(MemoryAttributeKind.Counts) : null,
+        ];
+        return [.. kinds.OfType<MemoryMark>()];
+    }
 }

@@ -23,7 +23,7 @@ internal static class RefParameters
             }
             : contract;
 
-    private static ParameterContract Complete(IParameterSymbol parameter, ParameterContract stated) =>
+    private static MemoryMarks Complete(IParameterSymbol parameter, MemoryMarks stated) =>
         stated switch
         {
             _ when parameter.RefKind != RefKind.Ref => stated,

@@ -48,7 +48,13 @@ internal sealed class RoomWaits(
             InitializerOf(step, member)
         );
         var inCallees = own.SelectMany(CalleeOf).SelectMany(WithHelpers).SelectMany(operationsOf).Where(ReadsState);
-        return new(own.Concat(inCallees).Where(IsOperand).SelectMany(SymbolOf), SymbolEqualityComparer.Default);
+        return new(
+            own.Concat(inCallees)
+                .Where(IsOperand)
+                .Select(step => step.Referenced()?.OriginalDefinition)
+                .OfType<ISymbol>(),
+            SymbolEqualityComparer.Default
+        );
     }
 
     private static IEnumerable<IOperation> InitializerOf(IOperation step, IReadOnlyList<IOperation> member) =>
@@ -90,15 +96,6 @@ internal sealed class RoomWaits(
         {
             IInvocationOperation call => [call.TargetMethod.Definition()],
             IPropertyReferenceOperation { Property.GetMethod: { } getter } => [getter.Definition()],
-            _ => [],
-        };
-
-    private static IEnumerable<ISymbol> SymbolOf(IOperation step) =>
-        step switch
-        {
-            ILocalReferenceOperation read => [read.Local],
-            IParameterReferenceOperation read => [read.Parameter],
-            IMemberReferenceOperation read => [read.Member.OriginalDefinition],
             _ => [],
         };
 }

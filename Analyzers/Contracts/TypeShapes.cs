@@ -3,7 +3,6 @@ using System.Collections.Generic;
 using System.Collections.Immutable;
 using System.Linq;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Contracts;
@@ -42,9 +41,6 @@ internal sealed record Shape(ShapeKind Kind, ITypeSymbol Type, Shape? Inner, Imm
 
     /// <summary>What is in all the collections and tasks.</summary>
     public Shape Innermost => Inner?.Innermost ?? this;
-
-    /// <summary>A struct that may be none: <c>Page?</c>.</summary>
-    public bool MayBeNull { get; init; }
 }
 
 /// <summary>Finds the shape of types: which part of a value is the copy.</summary>
@@ -192,7 +188,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
     private Shape Inside(ITypeSymbol type, int depth)
     {
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
-            return Find(nullable.TypeArguments[0], depth + 1) with { MayBeNull = true };
+            return Find(nullable.TypeArguments[0], depth + 1);
         if ((TaskResult(type) ?? ConfiguredResult(type)) is { } result)
             return Around(ShapeKind.Task, type, Find(result, depth + 1));
         if (type.IsTupleType && type is INamedTypeSymbol tuple)
@@ -250,7 +246,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
 
     /// <summary>The property has a field of its own; of one that is not in source nobody knows.</summary>
     private static bool IsStored(IPropertySymbol property) => property.Name != "EqualityContract" &&
-        (property.DeclaringSyntaxReferences.IsEmpty || property.BackingField is not null);
+        (property.DeclaringSyntaxReferences.IsEmpty || property.BackingField() is not null);
 
     private Shape OfParts(ITypeSymbol type, IEnumerable<(string Name, ITypeSymbol Type)> parts, int depth)
     {

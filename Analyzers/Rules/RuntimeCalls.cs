@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -29,10 +30,10 @@ internal sealed record RuntimeCalls(string? Report, string Dispose)
         var (model, position) = (context.ModelOf(finding.Location.SourceTree!), finding.Location.SourceSpan.Start);
         var (variables, user) = (model.LookupSymbols(position), model.GetEnclosingSymbol(position));
         var traces = variables
-            .Where(variable => TraceMembers.IsTrace(TypeOf(variable)) && IsUsable(variable, user, position))
+            .Where(variable => TraceMembers.IsTrace(AccessSlot.TypeOf(variable)) && IsUsable(variable, user, position))
             .ToList();
         var copy = variables.FirstOrDefault(variable =>
-            variable.Name == finding.Subject && TraceMembers.IsRuntimeType(TypeOf(variable), CopyType)
+            variable.Name == finding.Subject && TraceMembers.IsRuntimeType(AccessSlot.TypeOf(variable), CopyType)
         );
         var report =
             traces is not [var trace] ? $"{TraceMembers.Type}.Report"
@@ -66,7 +67,4 @@ internal sealed record RuntimeCalls(string? Report, string Dispose)
 
     private static ITypeSymbol? TypeOf(Layout? layout) =>
         layout is ListLayout list ? TypeOf(list.Element) : (layout?.Type as SourceType)?.Symbol;
-
-    private static ITypeSymbol? TypeOf(ISymbol variable) =>
-        variable is ILocalSymbol or IParameterSymbol or IFieldSymbol or IPropertySymbol ? variable.HeldType() : null;
 }

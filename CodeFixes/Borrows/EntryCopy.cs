@@ -149,7 +149,12 @@ internal static class EntryCopy
         var typeName =
             type.ToMinimalDisplayString(model, start)
             + (model.GetNullableContext(start).AnnotationsEnabled() ? "?" : "");
-        edit.AddField(declaration, MemoryAttributeKind.Owns, MemoryPortion.None, $"{typeName} {name}");
+        edit.AddField(
+            (TypeDeclarationSyntax)declaration.Parent!,
+            declaration,
+            new(MemoryAttributeKind.Owns, MemoryPortion.None),
+            $"{typeName} {name}"
+        );
         return name;
     }
 }

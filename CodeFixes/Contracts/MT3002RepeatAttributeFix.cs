@@ -1,7 +1,6 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Rules.Contracts;
 using MemTrace.CodeFixes.Checking;
@@ -38,7 +37,7 @@ public sealed class MT3002RepeatAttributeFix() : MemTraceFix("MT3002")
         {
             var space = line.IndexOf(' ');
             var (target, attribute) = (line.Substring(0, space), line.Substring(space + 1));
-            var place = target == "member" ? declaration : ParameterAt(declaration, int.Parse(target, System.Globalization.CultureInfo.InvariantCulture));
+            var place = target == "member" ? declaration : BaseDeclarations.Parameters([declaration], int.Parse(target, System.Globalization.CultureInfo.InvariantCulture)).FirstOrDefault();
             if (place is null)
                 yield break;
             var name = attribute.IndexOf('(') is var open and >= 0 ? attribute.Substring(0, open) : attribute;
@@ -64,7 +63,4 @@ public sealed class MT3002RepeatAttributeFix() : MemTraceFix("MT3002")
 
         return edit;
     }
-
-    private static ParameterSyntax? ParameterAt(SyntaxNode declaration, int index) =>
-        declaration.ChildNodes().OfType<BaseParameterListSyntax>().FirstOrDefault()?.Parameters is { } parameters && index < parameters.Count ? parameters[index] : null;
 }

@@ -35,25 +35,13 @@ internal static class MarkEdits
         return edit.Import(source, start, attribute.Substring(0, attribute.IndexOf('(') is var end and >= 0 ? end : attribute.Length), @namespace);
     }
 
-    /// <summary>Declares a private field with an attribute, below another field.</summary>
-    public static SourceEdit AddField(this SourceEdit edit, FieldDeclarationSyntax above, MemoryAttributeKind kind, MemoryPortion portion, string typeAndName)
+    /// <summary>Declares a private field with an attribute: below the given field, or else the last one, or else as the first member.</summary>
+    public static SourceEdit AddField(this SourceEdit edit, TypeDeclarationSyntax type, FieldDeclarationSyntax? above, MemoryMark mark, string typeAndName)
     {
-        var layout = edit.Source.Layout;
-        var newLine = layout.EndOfLine + layout.IndentAt(above.SpanStart);
-        var isFollowedAtOnce = !above.GetLastToken().GetNextToken().IsKind(SyntaxKind.CloseBraceToken) && !SourceLayout.EndsLine(above.GetLastToken().GetNextToken().LeadingTrivia);
-        return edit.Insert(Comments.End(above), $"{layout.EndOfLine}{newLine}[{Text(kind, portion)}]{newLine}private {typeAndName};{(isFollowedAtOnce ? layout.EndOfLine : string.Empty)}")
-            .Import(edit.Source, above.SpanStart, MemoryAttributeNames.ShortName(kind));
-    }
-
-    /// <summary>The same below the last field of a class, or else as its first member.</summary>
-    public static SourceEdit AddField(this SourceEdit edit, ClassDeclarationSyntax type, MemoryAttributeKind kind, MemoryPortion portion, string typeAndName)
-    {
-        if (type.Members.OfType<FieldDeclarationSyntax>().LastOrDefault() is { } last)
-            return edit.AddField(last, kind, portion, typeAndName);
-        var first = type.Members[0];
-        var (indent, end) = (edit.Source.Layout.IndentAt(first.SpanStart), edit.Source.Layout.EndOfLine);
-        return edit.Insert(first.FullSpan.Start, $"{indent}[{Text(kind, portion)}]{end}{indent}private {typeAndName};{end}{end}")
-            .Import(edit.Source, first.SpanStart, MemoryAttributeNames.ShortName(kind));
+        string[] lines = [$"[{Text(mark.Kind, mark.Portion)}]", $"private {typeAndName};"];
+        above ??= type.Members.OfType<FieldDeclarationSyntax>().LastOrDefault();
+        return (above is null ? edit.AddFirst(type, lines) : edit.AddAfter(above, lines))
+            .Import(edit.Source, (above ?? type.Members[0]).SpanStart, MemoryAttributeNames.ShortName(mark.Kind));
     }
 
     /// <summary>The title of an action that adds an attribute to declarations.</summary>

@@ -50,7 +50,7 @@ internal sealed class MemoryCalls
     private SemanticModel Model => _fault.Source.Model;
 
     /// <summary>The calls in the type around a finding whose first parameter has such a contract, whichever copy they are about.</summary>
-    public static IEnumerable<InvocationExpressionSyntax> InType(Fault fault, Func<ITypeSymbol, ParameterContract, bool> fits) =>
+    public static IEnumerable<InvocationExpressionSyntax> InType(Fault fault, Func<ITypeSymbol, MemoryMarks, bool> fits) =>
         fault.Type.DescendantNodes().OfType<InvocationExpressionSyntax>().Where(call =>
             fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol { ReducedFrom: null, Parameters: [var first, ..] } method
             && fits(first.Type, fault.Source.Contracts.For(method).Parameter(0)));

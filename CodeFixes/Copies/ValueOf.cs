@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -37,14 +38,12 @@ internal static class ValueOf
                 if (member.Name.Identifier.ValueText is "ConfigureAwait" or "GetAwaiter" or "GetResult" or "WithCancellation" or "AsTask" && call.ArgumentList.Arguments.Count <= 1)
                     return call;
                 return model.GetSymbolInfo(call, cancellationToken).Symbol is IMethodSymbol method && contracts.For(method).SharesReceiver ? call : null;
-            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Result" } member when member.Expression == value && IsTask(model.GetTypeInfo(value, cancellationToken).Type):
+            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Result" } member when member.Expression == value && model.GetTypeInfo(value, cancellationToken).Type.IsTask():
                 return member;
             case ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax all }:
-                return model.GetSymbolInfo(all, cancellationToken).Symbol is { Name: "WhenAll" } combinator && IsTask(combinator.ContainingType) ? all : null;
+                return model.GetSymbolInfo(all, cancellationToken).Symbol is { Name: "WhenAll" } combinator && combinator.ContainingType.IsTask() ? all : null;
             default:
                 return null;
         }
     }
-
-    private static bool IsTask(ITypeSymbol? type) => type is { Name: "Task" or "ValueTask", ContainingNamespace.Name: "Tasks" };
 }

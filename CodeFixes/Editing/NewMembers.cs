@@ -1,5 +1,6 @@
 using MemTrace.CodeFixes.Checking;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.Editing;
@@ -75,16 +76,18 @@ internal static class NewMembers
             .Source.Model.Compilation.GetTypeByMetadataName(metadataName)
             ?.ToMinimalDisplayString(fault.Source.Model, fault.Node.SpanStart);
 
-    private static SourceEdit AddFirst(this SourceEdit edit, TypeDeclarationSyntax type, string[] lines)
+    public static SourceEdit AddFirst(this SourceEdit edit, TypeDeclarationSyntax type, string[] lines)
     {
         var (first, end) = (type.Members[0], edit.Source.Layout.EndOfLine);
         return edit.Insert(first.FullSpan.Start, TextOf(edit, first, lines) + end + end);
     }
 
-    private static SourceEdit AddAfter(this SourceEdit edit, MemberDeclarationSyntax above, string[] lines)
+    /// <summary>Adds a member with an empty line above it, and one below it if another member follows.</summary>
+    public static SourceEdit AddAfter(this SourceEdit edit, MemberDeclarationSyntax above, string[] lines)
     {
-        var end = edit.Source.Layout.EndOfLine;
-        return edit.Insert(Comments.End(above), end + end + TextOf(edit, above, lines));
+        var (end, next) = (edit.Source.Layout.EndOfLine, above.GetLastToken().GetNextToken());
+        var isApart = next.IsKind(SyntaxKind.CloseBraceToken) || SourceLayout.EndsLine(next.LeadingTrivia);
+        return edit.Insert(Comments.End(above), end + end + TextOf(edit, above, lines) + (isApart ? "" : end));
     }
 
     private static string TextOf(SourceEdit edit, MemberDeclarationSyntax sibling, string[] lines) =>

@@ -21,7 +21,5 @@ internal static class OneLine
     }
 
     private static bool HasFixedLines(SyntaxNode expression) => expression.DescendantTokens().Any(static token =>
-        token.ToString().Contains("\n") || token.IsKind(SyntaxKind.InterpolatedStringTextToken) || token.GetAllTrivia().Any(static trivia => trivia.IsDirective || IsComment(trivia)));
-
-    private static bool IsComment(SyntaxTrivia trivia) => trivia.IsKind(SyntaxKind.SingleLineCommentTrivia) || trivia.IsKind(SyntaxKind.MultiLineCommentTrivia);
+        token.ToString().Contains("\n") || token.IsKind(SyntaxKind.InterpolatedStringTextToken) || token.GetAllTrivia().Any(static trivia => trivia.IsDirective || Comments.IsComment(trivia)));
 }

@@ -61,7 +61,7 @@ internal static class NumberRelease
             ? [only]
             : [];
 
-    public static bool Subtracts(ITypeSymbol type, ParameterContract parameter) =>
+    public static bool Subtracts(ITypeSymbol type, MemoryMarks parameter) =>
         parameter.Releases && NumericTypes.IsNumeric(type);
 
     private static NewStatement[] Call(string callee, string amount) => [NewStatement.Line($"{callee}({amount});")];

@@ -3,8 +3,7 @@ namespace MemTrace.CodeFixes.Reporters;
 /// <summary>A call that reports a copy.</summary>
 /// <param name="Text">The call, as a statement.</param>
 /// <param name="Amount">The number of bytes that it is passed; null where it is passed the copy itself.</param>
-/// <param name="Reporter">The member that is called.</param>
-internal sealed record ReportCall(string Text, string? Amount, Reporter Reporter)
+internal sealed record ReportCall(string Text, string? Amount)
 {
     /// <summary>The call, as an expression.</summary>
     public string Expression => Text.TrimEnd(';');

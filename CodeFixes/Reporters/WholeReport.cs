@@ -19,7 +19,7 @@ internal static class WholeReport
         foreach (var edit in InPlace(fault))
             yield return edit;
         var reports = fault.Calls.Reports;
-        if (NamedPlace(fault) is not { } place)
+        if (ReportingStatements.NamedPlace(fault) is not { } place)
             yield break;
         // Of several reports the first one stays, and stands for all; else each is tried alone.
         if (reports.Length > 1 && fault.Calls.Traces.Count == 1)
@@ -52,7 +52,7 @@ internal static class WholeReport
     public static IEnumerable<SourceEdit> ByCopy(Fault fault, Func<SourceEdit>? start = null)
     {
         var amounts = fault.Calls.Reports.Where(static report => report.IsAmount).ToArray();
-        if (NamedPlace(fault) is not { } place)
+        if (ReportingStatements.NamedPlace(fault) is not { } place)
             return start is null ? InPlace(fault, byCopyOnly: true) : [];
         if (amounts.Length == 0 || fault.Calls.Traces.Count > 1)
             return [];
@@ -72,7 +72,7 @@ internal static class WholeReport
     {
         foreach (var report in fault.Calls.Reports.Reverse())
         {
-            if (report.Statement is not { } statement || NamedPlace(fault) is not { } place)
+            if (report.Statement is not { } statement || ReportingStatements.NamedPlace(fault) is not { } place)
                 continue;
             var givenBack = GivenBack(fault, report);
             foreach (var call in Calls(fault, report, place, fault.Portion))
@@ -89,7 +89,7 @@ internal static class WholeReport
     private static bool EachTraceHas(Fault fault, Func<Reporter, bool> isUsable)
     {
         var model = fault.Source.Model;
-        var copy = NamedPlace(fault)?.Type ?? model.GetTypeInfo(fault.Acquisition, fault.CancellationToken).Type;
+        var copy = ReportingStatements.NamedPlace(fault)?.Type ?? model.GetTypeInfo(fault.Acquisition, fault.CancellationToken).Type;
         return copy is null || fault.Calls.Reports.All(report =>
             report is not { Argument: not null, Receiver: { } receiver } || model.GetTypeInfo(receiver, fault.CancellationToken).Type is not { } holder
             || new ReporterSearch(fault, report.Node.SpanStart).MembersOf(receiver.ToString(), holder, copy, 0).ToArray() is var members && (members.Length == 0 || members.Any(isUsable)));
@@ -111,8 +111,6 @@ internal static class WholeReport
         foreach (var whole in Calls(fault, report, place, MemoryPortion.All).Where(whole => whole.Amount is null ? !fault.HasReleaseHalf : !byCopyOnly).Take(3))
             yield return Rewritten(fault, new SourceEdit(fault.Source), report, whole);
     }
-
-    private static CopyPlace? NamedPlace(Fault fault) => CopyPlaces.Of(fault).FirstOrDefault(static place => place.Symbol is not null);
 
     private static IEnumerable<SourceEdit> Edits(Fault fault, MemoryCall report, CopyPlace place, StatementSyntax[] gone)
     {

@@ -116,14 +116,7 @@ internal sealed class NumberSlots(SemanticModel model, CancellationToken cancell
         method is { Name: nameof(Enumerable.Sum), Parameters: [_] }
         || ResultTypes.Awaited(method.OriginalDefinition.ReturnType) is ITypeParameterSymbol;
 
-    private static ISymbol? VariableOf(IOperation? value) =>
-        value switch
-        {
-            ILocalReferenceOperation local => local.Local,
-            IParameterReferenceOperation parameter => Normalized(parameter.Parameter),
-            IMemberReferenceOperation member => Normalized(member.Member),
-            _ => null,
-        };
+    private static ISymbol? VariableOf(IOperation? value) => Normalized(value.Referenced());
 
     private static ISymbol? WrittenBy(IArgumentOperation? argument)
     {

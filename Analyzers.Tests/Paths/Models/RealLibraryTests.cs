@@ -45,8 +45,10 @@ public class RealLibraryTests
     public void Every_comparable_row_is_entered_by_a_snippet()
     {
         var entered = Runs.Value.SelectMany(runs => runs).SelectMany(run => run.Seen.Coverage.Entered.Keys).ToHashSet();
+
+        // A "counted" row runs only for a collection that a counter measures.
         var missed = ModelTable.Shipped.Models.Where(model =>
-            !model.IsCounted && !entered.Contains(model.Callee.Body!)
+            !model.Header.StartsWith("counted ", StringComparison.Ordinal) && !entered.Contains(model.Callee.Body!)
         );
         Assert.Equal(NotComparable.Order(), missed.Select(model => model.Callee.Name).Order());
     }

@@ -52,6 +52,5 @@ internal static class GeneratedCode
 
     /// <summary>The attribute on one part of a partial type says nothing about the others.</summary>
     private static bool HasAttribute(ISymbol? symbol) =>
-        symbol is { DeclaringSyntaxReferences: [_] }
-        && symbol.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "GeneratedCodeAttribute");
+        symbol is { DeclaringSyntaxReferences: [_] } && symbol.HasAttribute("GeneratedCodeAttribute");
 }

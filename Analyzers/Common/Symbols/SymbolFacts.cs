@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common.Syntax;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Common;
 
@@ -100,6 +101,16 @@ internal static class SymbolFacts
             { DeclaredAccessibility: Accessibility.Private } or INamedTypeSymbol { IsFileLocal: true } => true,
             _ => member.ContainingSymbol?.IsPrivateCode() == true,
         };
+
+    /// <summary>The field that the compiler has made for a property, also if its accessors have bodies that name <c>field</c>.</summary>
+    public static IFieldSymbol? BackingField(this IPropertySymbol property) =>
+        property.ContainingType.GetMembers($"<{property.Name}>k__BackingField").OfType<IFieldSymbol>().FirstOrDefault();
+
+    /// <summary>The local, parameter or member that an operation names. Null for any other operation.</summary>
+    public static ISymbol? Referenced(this IOperation? operation) =>
+        (operation as ILocalReferenceOperation)?.Local
+        ?? (operation as IParameterReferenceOperation)?.Parameter
+        ?? (operation as IMemberReferenceOperation)?.Member;
 
     public static bool HasAttribute(this ISymbol symbol, string name) =>
         symbol.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == name);

@@ -56,10 +56,8 @@ internal static class ProbeRemovals
             .Exists(step => SymbolFacts.Same(MemberOperations.MemberOf(step), collection));
 
     private static bool IsSameVariable(IOperation use, IOperation probe) =>
-        VariableOf(probe) is { } variable && SymbolFacts.Same(VariableOf(use), variable);
-
-    private static ISymbol? VariableOf(IOperation use) =>
-        (use as ILocalReferenceOperation)?.Local ?? (ISymbol?)(use as IParameterReferenceOperation)?.Parameter;
+        probe.Referenced() is ILocalSymbol or IParameterSymbol
+        && SymbolFacts.Same(use.Referenced(), probe.Referenced());
 
     /// <summary>Code that only compares the probe with the elements cannot subtract its size.</summary>
     private static bool IsMeasured(IOperation use) =>

@@ -15,12 +15,12 @@ internal static class CallContracts
         project.Contracts?.For(member) ?? MemberContract.None;
 
     /// <summary>The contract of a parameter, or at port 0 that of the receiver and the result.</summary>
-    public static ParameterContract At(this MemberContract contract, int port) =>
+    public static MemoryMarks At(this MemberContract contract, int port) =>
         port > 0 || contract == MemberContract.None
             ? contract.Parameter(port - 1)
-            : new(contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, null, contract.SharesReceiver)
+            : contract.Marks with
             {
-                Lends = contract.Lends,
+                Owns = null,
             };
 
     /// <summary>Whether cached bytes, or a copy of them, come out at the port.</summary>

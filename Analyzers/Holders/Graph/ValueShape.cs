@@ -162,15 +162,12 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
     private static bool IsTuple(ITypeSymbol type) =>
         type is INamedTypeSymbol { Name: "ValueTuple" or "Tuple" or "KeyValuePair", Arity: > 0 } && IsSystem(type);
 
-    private static bool IsInlineArray(ITypeSymbol type) =>
-        type.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "InlineArrayAttribute");
-
     private IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol? outer) =>
         outer switch
         {
             null or ITypeParameterSymbol or { TypeKind: TypeKind.Delegate } => [],
             INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(element => element.Type),
-            { IsValueType: true } when table.HasSource(outer) && IsInlineArray(outer) => outer
+            { IsValueType: true } when table.HasSource(outer) && outer.HasAttribute("InlineArrayAttribute") => outer
                 .GetMembers()
                 .OfType<IFieldSymbol>()
                 .Where(element => !element.IsStatic)

@@ -22,7 +22,7 @@ internal sealed class CheckSet
     public ContractCheck Contracts { get; } = new();
 
     /// <summary>The checks that only observe come first, because the others may exempt a copy.</summary>
-    public Check[] InOrder(ExecutionOptions options) =>
+    public Check[] InOrder() =>
         [
             KeptCopies,
             new QueueCheck(),

@@ -29,18 +29,13 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
             return amount;
         }
 
-        var others = Summands(symbol => PlainCopies.MeasuredBy(_state, symbol).Count == 0).Plus(amount.Offset);
+        var others = amount.TermsWhere(symbol => PlainCopies.MeasuredBy(_state, symbol).Count == 0).Plus(amount.Offset);
         return copies.Aggregate(others, (sum, copy) => sum.Plus(SizeOf(copy)));
     }
 
-    private Value Summands(Func<Symbol, bool> matches) =>
-        amount
-            .Terms.Where(term => matches(term.Symbol))
-            .Aggregate(Value.Zero, (sum, term) => sum.Plus(term.Symbol, term.Factor));
-
     private Value SizeOf(Symbol copy)
     {
-        var share = Summands(symbol => PlainCopies.MeasuredBy(_state, symbol).Contains(copy));
+        var share = amount.TermsWhere(symbol => PlainCopies.MeasuredBy(_state, symbol).Contains(copy));
 
         // After a [ChangesMemory] call, it matters which of its sizes the amount has.
         if (!_state[copy].Obligation!.Version.Equals(Value.Zero))

@@ -28,6 +28,9 @@ internal abstract class Value
 
     public Value Times(double factor) => factor == 1 ? this : Zero.Plus(this, factor);
 
+    /// <summary>The sum of the matching terms, without the constant.</summary>
+    public Value TermsWhere(Func<Symbol, bool> matches) => Make(Array.FindAll(Terms, term => matches(term.Symbol)), 0);
+
     public Value Minus(Value other) => Plus(other, -1);
 
     public Value Plus(Value other, double factor = 1)

@@ -110,7 +110,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
             ExtensionBlocks.Receiver(method) is { } extended && !method.IsStatic
                 ? Parameter(
                     extended,
-                    ParameterContract.None with
+                    MemoryMarks.None with
                     {
                         Owns = context.Contracts.For(method).Owns is { When: null } owns ? owns : null,
                     },
@@ -332,7 +332,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     private bool IsAllocator(IMethodSymbol method) =>
         context.Contracts.ChecksPools && MemoryOwners.IsAllocator(method, hasSource: false);
 
-    private int Parameter(IParameterSymbol parameter, ParameterContract part, bool isTrusted)
+    private int Parameter(IParameterSymbol parameter, MemoryMarks part, bool isTrusted)
     {
         if (parameter.ContainingSymbol is not IMethodSymbol { MethodKind: MethodKind.DelegateInvoke })
             Site = SourceSite.Of(parameter) ?? Site;
@@ -405,7 +405,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     /// <param name="Contract">Its attributes.</param>
     /// <param name="Value">The register with its value.</param>
     /// <param name="Argument">The same, or the cell around it for <c>ref</c> and <c>out</c>.</param>
-    private sealed record Input(IParameterSymbol Parameter, ParameterContract Contract, int Value, int Argument)
+    private sealed record Input(IParameterSymbol Parameter, MemoryMarks Contract, int Value, int Argument)
     {
         /// <summary>The caller still has it after the call, and it may hold a copy.</summary>
         public bool IsVisible =>

@@ -242,12 +242,10 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
     private static ISymbol? VariableOf(IOperation? value) =>
         value switch
         {
-            ILocalReferenceOperation local => local.Local,
-            IParameterReferenceOperation parameter => parameter.Parameter,
             IDeclarationExpressionOperation declaration => VariableOf(declaration.Expression),
             IArrayElementReferenceOperation element => VariableOf(element.ArrayReference),
             IPropertyReferenceOperation { Property.IsIndexer: true } element => VariableOf(element.Instance),
-            _ => (value as IMemberReferenceOperation)?.Member,
+            _ => value.Referenced(),
         };
 
     /// <summary>A value that goes into a report or release, perhaps by way of a field.</summary>

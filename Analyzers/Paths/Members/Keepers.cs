@@ -86,7 +86,7 @@ internal static class Keepers
     private static IParameterSymbol? KeepingParameter(IMethodSymbol method, int argument, LoweringContext context)
     {
         var parameter = method.Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1);
-        if (parameter is null || context.Contracts.For(method).Parameter(parameter.Ordinal) != ParameterContract.None)
+        if (parameter is null || context.Contracts.For(method).Parameter(parameter.Ordinal) != MemoryMarks.None)
             return null;
 
         // Without source, only the constructor of a disposable type is presumed to keep what it gets.

@@ -17,8 +17,6 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 
     public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);
 
-    public int Doubts => Verdicts.Count - Faults;
-
     public IEnumerable<CopyEnd> Ends => Runs.SelectMany(run => run.Copies.Ends);
 
     public IEnumerable<Violation> Violations => Runs.SelectMany(run => run.Exploration.Violations);

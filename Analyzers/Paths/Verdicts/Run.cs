@@ -16,6 +16,6 @@ internal sealed record Run(Exploration Exploration, CheckSet Checks)
     public static Run Of(Function entry, ExecutionOptions options)
     {
         var checks = new CheckSet();
-        return new(Explorer.Explore(entry, options, checks.InOrder(options)), checks);
+        return new(Explorer.Explore(entry, options, checks.InOrder()), checks);
     }
 }

@@ -19,16 +19,16 @@ internal static class ContractChanges
     public static ImmutableArray<ContractChange> Between(MemberContract own, MemberContract inherited, ISymbol member, MemberContract toRepeat, bool mayAdd, bool mayLend)
     {
         var changes = ImmutableArray.CreateBuilder<ContractChange>();
-        Compare("member", "", MarksOf(own), MarksOf(inherited), MarksOf(toRepeat));
+        Compare("member", "", own.Marks, inherited.Marks, toRepeat.Marks);
         var count = Math.Max(own.Parameters.Length, inherited.Parameters.Length);
         for (var ordinal = 0; ordinal < count; ordinal++)
         {
             Compare(
                 ordinal.ToString(CultureInfo.InvariantCulture),
                 " on '" + ParameterName(member, ordinal) + "'",
-                MarksOf(own.Parameter(ordinal)),
-                MarksOf(inherited.Parameter(ordinal)),
-                MarksOf(toRepeat.Parameter(ordinal)));
+                own.Parameter(ordinal),
+                inherited.Parameter(ordinal),
+                toRepeat.Parameter(ordinal));
         }
 
         return changes.ToImmutable();
@@ -38,9 +38,9 @@ internal static class ContractChanges
             ? mark.Kind == MemoryAttributeKind.Tracks && PlainTypes.IsScalar(method.ReturnType)
             : mark.Kind is MemoryAttributeKind.Owns or MemoryAttributeKind.Tracks && method.Parameters.ElementAtOrDefault(int.Parse(target, CultureInfo.InvariantCulture)) is { } parameter && PlainTypes.IsScalar(parameter.Type));
 
-        void Compare(string target, string of, ImmutableArray<MemoryMark> ownMarks, ImmutableArray<MemoryMark> inheritedMarks, ImmutableArray<MemoryMark> marksToRepeat)
+        void Compare(string target, string of, MemoryMarks ownMarks, MemoryMarks inheritedMarks, MemoryMarks marksToRepeat)
         {
-            foreach (var expected in inheritedMarks)
+            foreach (var expected in inheritedMarks.ToList())
             {
                 var text = "[" + Text(expected) + "]" + of;
                 if (Find(ownMarks, expected.Kind) is not { } found)
@@ -54,7 +54,7 @@ internal static class ContractChanges
                 }
             }
 
-            foreach (var added in ownMarks)
+            foreach (var added in ownMarks.ToList())
             {
                 var isAllowed = mayAdd || (mayLend && added.Kind == MemoryAttributeKind.Lends);
                 if (!isAllowed && Find(inheritedMarks, added.Kind) is null && ChangesDuties(added.Kind, target))
@@ -70,45 +70,8 @@ internal static class ContractChanges
     private static bool ChangesDuties(MemoryAttributeKind kind, string target) =>
         kind is MemoryAttributeKind.Tracks or MemoryAttributeKind.Owns or MemoryAttributeKind.Reports or MemoryAttributeKind.Lends || (target != "member" && kind != MemoryAttributeKind.Shares);
 
-    private static MemoryMark? Find(ImmutableArray<MemoryMark> marks, MemoryAttributeKind kind)
-    {
-        foreach (var mark in marks)
-        {
-            if (mark.Kind == kind)
-                return mark;
-        }
-
-        return null;
-    }
-
-    private static ImmutableArray<MemoryMark> MarksOf(MemberContract contract) => Marks(
-        contract.Tracks, contract.ReportsReceiver, contract.ReleasesReceiver, contract.Owns, contract.SharesReceiver, contract.Bytes, contract.ChangesReceiver, contract.Lends, contract.GrowingOnly, contract.Counts);
-
-    private static ImmutableArray<MemoryMark> MarksOf(ParameterContract contract) => Marks(
-        contract.Tracks, contract.Reports, contract.Releases, contract.Owns, contract.Shares, null, false, contract.Lends, contract.GrowingOnly, false);
-
-    private static ImmutableArray<MemoryMark> Marks(
-        PortionContract? tracks, PortionContract? reports, bool releases, PortionContract? owns, bool shares, MemoryPortion? bytes, bool changes, bool lends, bool growingOnly, bool counts)
-    {
-        var marks = ImmutableArray.CreateBuilder<MemoryMark>();
-        Add(MemoryAttributeKind.Tracks, tracks);
-        Add(MemoryAttributeKind.Reports, reports);
-        Add(MemoryAttributeKind.Releases, releases ? new PortionContract(MemoryPortion.All) : null);
-        Add(MemoryAttributeKind.Owns, owns);
-        Add(MemoryAttributeKind.Shares, shares ? new PortionContract(MemoryPortion.All) : null);
-        Add(MemoryAttributeKind.Bytes, bytes is { } portion ? new PortionContract(portion) : null);
-        Add(MemoryAttributeKind.Changes, changes ? new PortionContract(MemoryPortion.All) : null);
-        if (lends)
-            marks.Add(new MemoryMark(MemoryAttributeKind.Lends, GrowingOnly: growingOnly));
-        Add(MemoryAttributeKind.Counts, counts ? new PortionContract(MemoryPortion.All) : null);
-        return marks.ToImmutable();
-
-        void Add(MemoryAttributeKind kind, PortionContract? contract)
-        {
-            if (contract is { } value)
-                marks.Add(new MemoryMark(kind, value.Portion, value.When));
-        }
-    }
+    private static MemoryMark? Find(MemoryMarks marks, MemoryAttributeKind kind) =>
+        marks.ToList().Cast<MemoryMark?>().FirstOrDefault(mark => mark?.Kind == kind);
 
     private static string ParameterName(ISymbol member, int ordinal)
     {

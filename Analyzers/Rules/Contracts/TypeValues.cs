@@ -22,11 +22,8 @@ internal sealed class TypeValues(INamedTypeSymbol type, SemanticModel file, Canc
         {
             IMemberReferenceOperation { Member: IFieldSymbol { AssociatedSymbol: { } property } } =>
                 property.OriginalDefinition,
-            IMemberReferenceOperation read => read.Member.OriginalDefinition,
             IInvocationOperation call => call.TargetMethod.Definition(),
-            IParameterReferenceOperation read => read.Parameter.OriginalDefinition,
-            ILocalReferenceOperation read => read.Local,
-            _ => null,
+            _ => operation.Referenced()?.OriginalDefinition,
         };
 
     public static IEnumerable<ISymbol> SymbolsIn(IOperation code) =>

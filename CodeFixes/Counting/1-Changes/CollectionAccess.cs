@@ -12,7 +12,7 @@ internal static class CollectionAccess
     public static (string? Key, string? Value) ElementAt(ITypeSymbol collection, string receiver, string index)
     {
         (string? Key, string? Value) element = default;
-        foreach (var reader in MembersOf(collection, CollectionEffect.Read, ElementTarget.AtIndex))
+        foreach (var reader in ReadersOf(collection))
         {
             var read = reader.AssociatedSymbol is null ? $"{receiver}.{reader.Name}({index})" : $"{receiver}[{index}]";
             element = reader.OriginalDefinition.ReturnType switch
@@ -30,16 +30,12 @@ internal static class CollectionAccess
     public static (string? Key, string? Value) ElementAt(CollectionChange change, string index) =>
         ElementAt(change.Store.HeldType(), $"{change.Receiver}", index);
 
-    /// <summary>The members of a class, or else those of an interface and the interfaces that it extends.</summary>
-    private static IEnumerable<IMethodSymbol> MembersOf(
-        ITypeSymbol collection,
-        CollectionEffect effect,
-        ElementTarget target
-    ) =>
+    /// <summary>The members that read at a position: those of a class, or else those of an interface and the interfaces that it extends.</summary>
+    private static IEnumerable<IMethodSymbol> ReadersOf(ITypeSymbol collection) =>
         from type in collection.SelfAndBases()
         where type.TypeKind != TypeKind.Interface || collection.TypeKind == TypeKind.Interface
         from method in type.GetMembers().OfType<IMethodSymbol>()
         where method is { DeclaredAccessibility: Accessibility.Public, IsStatic: false }
-        where method.KnownOperation() is { } operation && operation.Effect == effect && operation.Target == target
+        where method.KnownOperation() is { Effect: CollectionEffect.Read, Target: ElementTarget.AtIndex }
         select method;
 }

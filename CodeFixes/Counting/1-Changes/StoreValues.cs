@@ -4,7 +4,6 @@ using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using static MemTrace.Analyzers.Common.Syntax.Fields;
 
 namespace MemTrace.CodeFixes.Counting;
 
@@ -49,7 +48,7 @@ internal static class StoreValues
     public static string? LibraryAttributeOf(ISymbol store) =>
         store
             .GetAttributes()
-            .Concat((store as IPropertySymbol)?.BackingField?.GetAttributes() ?? [])
+            .Concat((store as IPropertySymbol)?.BackingField()?.GetAttributes() ?? [])
             .Select(attribute => attribute.AttributeClass)
             .FirstOrDefault(type => type is not null && !OnlyInformsTools(type))
             ?.Name.Replace(nameof(Attribute), "");

@@ -9,7 +9,7 @@ namespace MemTrace.CodeFixes.Counting;
 /// <param name="Symbol">The method. The receiver of an extension method is none of its parameters.</param>
 /// <param name="Amount">The parameter for the bytes.</param>
 /// <param name="Contract">The contract of that parameter.</param>
-internal sealed record AmountMethod(IMethodSymbol Symbol, IParameterSymbol Amount, ParameterContract Contract)
+internal sealed record AmountMethod(IMethodSymbol Symbol, IParameterSymbol Amount, MemoryMarks Contract)
 {
     public bool Releases => Contract.Releases;
 

@@ -71,16 +71,9 @@ internal sealed class NewCounter
     public SourceEdit Declare(SourceEdit edit)
     {
         var type = _holder.IsStatic ? "static long" : "long";
-        var declaration = $"{type} {Account.Target}";
-        if (_fault.NodeAt(_holder.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>() is { } above)
-            edit.AddField(above, MemoryAttributeKind.Counts, MemoryPortion.All, declaration);
-        else
-            edit.AddField(
-                (ClassDeclarationSyntax)_fault.Type,
-                MemoryAttributeKind.Counts,
-                MemoryPortion.All,
-                declaration
-            );
+        var above = _fault.NodeAt(_holder.Locations[0])?.FirstAncestorOrSelf<FieldDeclarationSyntax>();
+        var owner = (TypeDeclarationSyntax)(above?.Parent ?? _fault.Type);
+        edit.AddField(owner, above, new(MemoryAttributeKind.Counts), $"{type} {Account.Target}");
 
         if (!_fault.Source.Model.Compilation.Assembly.HasMemoryAttributes())
             edit.Flaw ??=

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers;
+using MemTrace.Analyzers.Holders.Control;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
@@ -66,9 +67,7 @@ internal sealed class EffectGraph
             _starts.AddRange(starts.Select(region => new State(graph, region.FirstBlockOrdinal, Done: 0, Then: null)));
         }
 
-        var lambdas = graph
-            .Blocks.SelectMany(ObservableEffects.StatementsOf)
-            .SelectMany(code => code.DescendantsAndSelf());
+        var lambdas = graph.Blocks.SelectMany(PointGraph.StatementsOf).SelectMany(code => code.DescendantsAndSelf());
         foreach (var lambda in lambdas.OfType<IFlowAnonymousFunctionOperation>())
             Add(graph.GetAnonymousFunctionControlFlowGraph(lambda));
         foreach (var function in graph.LocalFunctions)

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -48,13 +49,10 @@ internal sealed class ObservableEffects(
             .Select(member => file.Model.GetDeclaredSymbol(member)?.GetDocumentationCommentId())
             .FirstOrDefault(id => id is not null);
 
-    public static IEnumerable<IOperation> StatementsOf(BasicBlock block) =>
-        block.BranchValue is { } last ? block.Operations.Append(last) : block.Operations;
-
     /// <summary>In the order in which they happen.</summary>
     public IEnumerable<Effect> In(BasicBlock block)
     {
-        foreach (var step in StatementsOf(block).SelectMany(OperandsFirst).Where(IsObservable))
+        foreach (var step in PointGraph.StatementsOf(block).SelectMany(OperandsFirst).Where(IsObservable))
             yield return EffectAt(step.Syntax, IsDisposalByUsing(step) ? "Dispose()" : TextOf(step.Syntax));
         if (block is { FallThroughSuccessor.Semantics: ControlFlowBranchSemantics.Throw, BranchValue: { } exception })
             yield return EffectAt(exception.Syntax, "throw");

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 
@@ -33,7 +34,7 @@ internal static class GaugeEdit
     /// <summary>A timer reads the counter without its lock, and a plain read of a <c>long</c> can be torn.</summary>
     private static string Read(ISymbol counter, string owner, SourceEdit file)
     {
-        var (name, type) = (owner + TraceNode.NameOf(counter), counter.HeldType().SpecialType);
+        var (name, type) = (owner + NewNames.Escaped(counter.Name), counter.HeldType().SpecialType);
         if (counter is not IFieldSymbol { IsReadOnly: false } || type != SpecialType.System_Int64)
             return type is SpecialType.System_Int32 or SpecialType.System_Int64 ? name : $"(long){name}";
 

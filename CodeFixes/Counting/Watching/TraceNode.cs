@@ -1,9 +1,9 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.CodeFixes.Contracts;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 
 namespace MemTrace.CodeFixes.Counting;
 
@@ -46,7 +46,7 @@ internal static class TraceNode
                 trace is not IParameterSymbol
                 && !trace.IsStatic
                 && edit.Source.Model.LookupSymbols(position, name: trace.Name) is [IParameterSymbol or ILocalSymbol];
-            return (isHidden ? "this." : "") + NameOf(trace);
+            return (isHidden ? "this." : "") + NewNames.Escaped(trace.Name);
         }
     }
 
@@ -70,9 +70,6 @@ internal static class TraceNode
         edit.ImportType(position, name, Namespace);
         return name;
     }
-
-    public static string NameOf(ISymbol symbol) =>
-        SyntaxFacts.GetKeywordKind(symbol.Name) == SyntaxKind.None ? symbol.Name : "@" + symbol.Name;
 
     private static bool IsTrace(ISymbol variable) => TraceMembers.IsTrace(AccessSlot.TypeOf(variable));
 

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.CodeFixes.Checking;
+using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -37,7 +38,7 @@ internal static class WatchEdit
                 : WatchValues(field, values, edit, kind);
 
         var registration = new Registration(field, TraceMembers.Watch, (owner, file) =>
-            owner + TraceNode.NameOf(field) + KindArgument(field, file, kind)
+            owner + NewNames.Escaped(field.Name) + KindArgument(field, file, kind)
         );
         return registration.ObstacleIn(edit) is { } obstacle
             ? WithoutOwner(field, values, obstacle, edit, kind)
@@ -148,7 +149,7 @@ internal static class WatchEdit
         string kind
     )
     {
-        var target = (field.IsStatic ? "" : "this.") + TraceNode.NameOf(field);
+        var target = (field.IsStatic ? "" : "this.") + NewNames.Escaped(field.Name);
         var call = NewStatement.Line($"{parent}{TraceNode.ChildFor(field)}.{TraceMembers.Watch}({target}{kind});");
         if (value.FirstAncestorOrSelf<ArrowExpressionClauseSyntax>() is { } arrow)
             edit.ToBlock(arrow, NewStatement.Line($"{arrow.Expression};"), call);

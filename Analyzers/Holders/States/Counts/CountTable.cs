@@ -115,9 +115,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
         function
             .SinksOf(SinkKind.Add)
             .Select(addition => addition.Sink!.Syntax)
-            .Concat(
-                HelperCalls(function).Where(call => SinksBehind(call, SinkKind.Add).Any()).Select(call => call.Syntax)
-            );
+            .Concat(CallsThat(SinkKind.Add, function));
 
     public bool Subtracts(FlowFunction function) =>
         _subtracts.GetOrCompute(function, _ => SubtractionsIn(function).Any());
@@ -128,11 +126,10 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             .SinksOf(SinkKind.Subtract)
             .Concat(function.SinksOf(SinkKind.Dispose).Where(MayEndReservation))
             .Select(subtraction => subtraction.Sink!.Syntax)
-            .Concat(
-                HelperCalls(function)
-                    .Where(call => SinksBehind(call, SinkKind.Subtract).Any())
-                    .Select(call => call.Syntax)
-            );
+            .Concat(CallsThat(SinkKind.Subtract, function));
+
+    private IEnumerable<SyntaxNode> CallsThat(SinkKind kind, FlowFunction function) =>
+        HelperCalls(function).Where(call => SinksBehind(call, kind).Any()).Select(call => call.Syntax);
 
     private static bool AddsNumber(Node addition) =>
         addition.In.TrueForAll(amount => amount.From.Shape.Kind == ShapeKind.Number);

@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
@@ -21,7 +20,7 @@ internal static class WatchLimits
     }
 
     private static bool HasValuePerFlow(ISymbol field) =>
-        ((field as IPropertySymbol)?.BackingField ?? field).HasAttribute(nameof(ThreadStaticAttribute))
+        ((field as IPropertySymbol)?.BackingField() ?? field).HasAttribute(nameof(ThreadStaticAttribute))
         || AccessSlot.TypeOf(field) is { } type
             && type.SelfAndBases().Any(part => IsSystem(part) && ModelTable.Shipped.HasTag("ambient", part.Name, "*"));
 }

@@ -16,8 +16,6 @@ internal sealed class BodyBuilder(MemberLowering member, IMethodSymbol method)
 
     public MemberLowering Member => member;
 
-    public IMethodSymbol Method => method;
-
     public LoweringContext Context => member.Context;
 
     public StatementLowering Statements => field ??= new(this);

@@ -183,7 +183,7 @@ internal sealed class MemberLowering
                 var member in initializer is IFieldInitializerOperation fields
                     ? fields.InitializedFields
                     : ((IPropertyInitializerOperation)initializer).InitializedProperties.Select(property =>
-                        property.BackingField ?? (ISymbol)property
+                        property.BackingField() ?? (ISymbol)property
                     )
             )
                 code.Store(
