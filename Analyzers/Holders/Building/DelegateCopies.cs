@@ -43,11 +43,14 @@ internal sealed class DelegateCopies(FlowGraph graph)
     /// <summary>The delegate is created here, or is in a read-only field. A parameter or an event can have any target.</summary>
     private FlowFunction? OnlyTargetOf(FlowCall call)
     {
-        var origins = Graphs.Closure(new[] { call.Arguments[0] }.OfType<Node>(), graph.Dispatch.AssignedTo);
-        return origins.FindAll(origin => !graph.Dispatch.AssignedTo(origin).Any()) is [{ Lambda: { } only }]
-            ? only
-            : null;
+        var origins = Graphs.Closure(new[] { call.Arguments[0] }.OfType<Node>(), AssignedTo);
+        return origins.FindAll(origin => !AssignedTo(origin).Any()) is [{ Lambda: { } only }] ? only : null;
     }
+
+    private IEnumerable<Node> AssignedTo(Node value) =>
+        value.In.Find(edge => edge.Kind == EdgeKind.Load) is { Slot: { IsReadOnly: true } field }
+            ? graph.UsesOf(field, EdgeKind.Write).Select(write => write.From)
+            : value.In.Where(edge => edge.Kind == EdgeKind.Move).Select(edge => edge.From);
 
     /// <summary>True if the function copies one parameter into another. False if it writes nothing to that other one.</summary>
     private bool? Copies(FlowFunction function, int from, int to, HashSet<FlowFunction> visited)

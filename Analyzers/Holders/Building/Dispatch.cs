@@ -87,7 +87,7 @@ internal sealed class Dispatch(FlowGraph graph)
         return areKnown ? starts.ConvertAll(node => node.Shape.Type) : null;
     }
 
-    public IEnumerable<Node> AssignedTo(Node node) =>
+    private IEnumerable<Node> AssignedTo(Node node) =>
         node switch
         {
             // An array keeps the elements that it is created with. A list may get more.
