@@ -48,6 +48,6 @@ public sealed class RenamedTypeTests
             .AnalyzeAsync(
                 [new TextFile($"{folder}/MemTrace.Annotations.txt", $"LendsMemory ; {member}")],
                 ("ProjectDir", "/app/"),
-                ("TargetFrameworks", "net10.0")
+                ("TargetFrameworks", "net11.0")
             );
 }

@@ -18,7 +18,7 @@ public sealed class WrongNamespaceTests
         var findings = VendorProject.Source.AnalyzeAsync(
             [new TextFile($"{folder}/MemTrace.Annotations.txt", $"TracksMemory ; {member}")],
             ("ProjectDir", "/app/"),
-            ("TargetFrameworks", "net10.0")
+            ("TargetFrameworks", "net11.0")
         );
 
         Assert.Equal(rule, await findings.IdsAsync());

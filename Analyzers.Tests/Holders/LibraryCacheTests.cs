@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 
@@ -99,6 +100,18 @@ public sealed class LibraryCacheTests
         );
 
         Assert.Equal(["MT1010"], await CheckAsync(viewer.AddReferences(Libraries)));
+    }
+
+    [Fact]
+    public void ReferenceThatNamesNoLibrary_ExposesNoCache()
+    {
+        var library = MetadataReference.CreateFromFile(
+            typeof(Microsoft.Extensions.Caching.Memory.IMemoryCache).Assembly.Location
+        );
+        var shop = HolderRun.Project("Shop", "public class Shop;").AddReferences(library);
+        var viewer = HolderRun.Project("App", "public class Viewer;", shop).AddReferences(library);
+
+        Assert.False(CacheLibraries.MayBeUsedIn(viewer));
     }
 
     private static Compilation Viewer(string cache, string body) =>

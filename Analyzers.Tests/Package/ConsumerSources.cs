@@ -218,11 +218,11 @@ internal static class ConsumerSources
         }
         """;
 
-    public static string Project(string content, string framework = "net10.0") => $"""
+    public static string Project(string content, string framework = "net11.0") => $"""
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
             <TargetFramework>{framework}</TargetFramework>
-            <ImplicitUsings Condition="'$(TargetFramework)' == 'net10.0'">enable</ImplicitUsings>
+            <ImplicitUsings Condition="'$(TargetFramework)' == 'net11.0'">enable</ImplicitUsings>
           </PropertyGroup>
           {content}
         </Project>

@@ -75,7 +75,7 @@ public sealed class FollowReferencesTests(Consumers consumers)
     {
         const string Generated = "RegexGenerator.g.cs";
         string solution = Create("FollowerGenerated", Outbox(""));
-        string list = consumers.Folder(solution + "/Storage/obj/Debug/net10.0/memtrace/Storage.list");
+        string list = consumers.Folder(solution + "/Storage/obj/Debug/net11.0/memtrace/Storage.list");
         Write(
             solution,
             "Storage/Keys.cs",

@@ -57,6 +57,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "icon.png",
             "lib/net10.0/MemTrace.dll",
             "lib/net10.0/MemTrace.xml",
+            "lib/net11.0/MemTrace.dll",
+            "lib/net11.0/MemTrace.xml",
             "lib/net8.0/MemTrace.dll",
             "lib/net8.0/MemTrace.xml",
             "package/services/metadata/core-properties/nuget.psmdcp",

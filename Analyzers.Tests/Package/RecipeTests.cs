@@ -25,7 +25,7 @@ public sealed class RecipeTests(Consumers consumers)
             """;
         consumers.Add(
             Project,
-            "<TargetFramework /><TargetFrameworks>net10.0;netstandard2.0</TargetFrameworks>",
+            "<TargetFramework /><TargetFrameworks>net11.0;netstandard2.0</TargetFrameworks>",
             ("Reader.cs", Store + Reader),
             ("Directory.Build.targets", CodeBlock.Under("docs/reference/configuration.md", "Write a SARIF log")[0])
         );

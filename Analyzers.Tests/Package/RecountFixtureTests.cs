@@ -124,7 +124,7 @@ public sealed class RecountFixtureTests(InstalledTool tool)
             {
                 MemoryGrowth growth = await MeasureAsync("/leaking");
                 Assert.StartsWith(
-                    "Gallery.Changed grows by 96 bytes with each run: 1 Action, 1 Viewer.",
+                    "Gallery.Changed grows by 88 bytes with each run: 1 Action, 1 Viewer.",
                     Assert.Throws<MemoryMismatchException>(growth.ThrowIfGrowing).Message);
                 growth.Without("Gallery.Changed").ThrowIfGrowing();
             }

@@ -51,7 +51,7 @@ public sealed class MT4003Tests
     {
         var test = new CSharpAnalyzerTest<MT4003InvalidOption, DefaultVerifier>
         {
-            ReferenceAssemblies = new ReferenceAssemblies("net10.0"),
+            ReferenceAssemblies = new ReferenceAssemblies("net11.0"),
             CompilerDiagnostics = CompilerDiagnostics.None,
             TestState =
             {

@@ -17,7 +17,7 @@ internal sealed class RuleTest<TAnalyzer> : CSharpAnalyzerTest<TAnalyzer, Defaul
 {
     private RuleTest(string source)
     {
-        ReferenceAssemblies = new ReferenceAssemblies("net10.0");
+        ReferenceAssemblies = new ReferenceAssemblies("net11.0");
         TestState.AdditionalReferences.AddRange(TestCompilation.Empty.References);
         TestState.Sources.Add(("/Test.cs", source));
         TestState.Sources.Add(("/Vocabulary.cs", TestCompilation.Empty.SyntaxTrees[0].ToString()));

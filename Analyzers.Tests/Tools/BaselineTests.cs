@@ -76,18 +76,18 @@ public sealed class BaselineTests : IDisposable
     {
         Assert.StartsWith(
             "2 warnings added to the baseline, 0 left, ",
-            Words.Total(Write(await LeaksAsync("net10.0", "A", "B")))
+            Words.Total(Write(await LeaksAsync("net11.0", "A", "B")))
         );
-        Assert.StartsWith("0 warnings, ", Words.Total(Write(await LeaksAsync("net10.0", "A", "B"))));
+        Assert.StartsWith("0 warnings, ", Words.Total(Write(await LeaksAsync("net11.0", "A", "B"))));
     }
 
     [Fact]
     public async Task Drops_fixed_entries_keeps_justifications_and_deletes_an_empty_file()
     {
-        Write(await LeaksAsync("net10.0", "A", "B"));
+        Write(await LeaksAsync("net11.0", "A", "B"));
         File.WriteAllText(BaselinePath, File.ReadAllText(BaselinePath).Replace("\"Baseline\"", "\"Reviewed\""));
 
-        var result = Write(await LeaksAsync("net10.0", "B", "C"));
+        var result = Write(await LeaksAsync("net11.0", "B", "C"));
 
         Assert.Equal(
             [("M:B.M", true), ("M:C.M", false)],
@@ -95,18 +95,18 @@ public sealed class BaselineTests : IDisposable
         );
         Assert.Equal("MemTrace.Baseline.cs: 2 suppressions, 1 added, 1 dropped.", Assert.Single(result.Notes));
 
-        Write(await LeaksAsync("net10.0"));
+        Write(await LeaksAsync("net11.0"));
         Assert.False(File.Exists(BaselinePath));
     }
 
     [Fact]
     public async Task Keeps_the_encoding_and_the_line_endings()
     {
-        Write(await LeaksAsync("net10.0", "A"));
+        Write(await LeaksAsync("net11.0", "A"));
         File.WriteAllText(BaselinePath, File.ReadAllText(BaselinePath).ReplaceLineEndings("\r\n"), Encoding.Unicode);
         var before = File.ReadAllBytes(BaselinePath);
 
-        Write(await LeaksAsync("net10.0", "A", "B"));
+        Write(await LeaksAsync("net11.0", "A", "B"));
 
         Assert.Equal(2, Entries().Count);
         Assert.Equal(before, File.ReadAllBytes(BaselinePath)[..before.Length]);
@@ -115,7 +115,7 @@ public sealed class BaselineTests : IDisposable
     [Fact]
     public async Task Refuses_a_justification_in_a_code_page()
     {
-        var leaks = await LeaksAsync("net10.0", "A");
+        var leaks = await LeaksAsync("net11.0", "A");
         Write(leaks);
         var edited = File.ReadAllText(BaselinePath).Replace("\"Baseline\"", "\"Geprüft\"");
         File.WriteAllText(BaselinePath, edited, Encoding.Latin1);
@@ -126,8 +126,8 @@ public sealed class BaselineTests : IDisposable
     [Fact]
     public async Task Keeps_the_entries_of_a_framework_until_it_is_checked_or_gone()
     {
-        Write(await LeaksAsync("net8.0", "Both", "Old"), await LeaksAsync("net10.0", "Both", "New"));
-        var clean = await LeaksAsync("net10.0");
+        Write(await LeaksAsync("net8.0", "Both", "Old"), await LeaksAsync("net11.0", "Both", "New"));
+        var clean = await LeaksAsync("net11.0");
 
         Write(App(clean) with { OmitsFrameworks = true });
         Assert.Equal(["M:Both.M", "M:Old.M"], Entries().Select(entry => entry.Member));
@@ -140,8 +140,8 @@ public sealed class BaselineTests : IDisposable
     public async Task Keeps_the_entries_of_a_project_that_was_not_checked_in_full()
     {
         File.WriteAllText(App().Path, "");
-        Write(await LeaksAsync("net10.0", "A"));
-        var (before, clean) = (File.ReadAllText(BaselinePath), await LeaksAsync("net10.0"));
+        Write(await LeaksAsync("net11.0", "A"));
+        var (before, clean) = (File.ReadAllText(BaselinePath), await LeaksAsync("net11.0"));
 
         Write(App(clean) with { Problems = [new("some code does not compile", [])] });
         Write(App(clean with { IsAnnotated = false }));
@@ -158,7 +158,7 @@ public sealed class BaselineTests : IDisposable
     public async Task Leaves_a_file_with_other_content_alone(string content)
     {
         File.WriteAllText(BaselinePath, content);
-        var target = await LeaksAsync("net10.0", "A");
+        var target = await LeaksAsync("net11.0", "A");
 
         Assert.Contains("has more than SuppressMessage", Assert.Throws<BadInputException>(() => Write(target)).Message);
         Assert.Equal(content, File.ReadAllText(BaselinePath));
@@ -169,7 +169,7 @@ public sealed class BaselineTests : IDisposable
     {
         const string Content = "// Known warnings\n<<<<<<< HEAD\n=======\n>>>>>>> topic\n";
         File.WriteAllText(BaselinePath, Content);
-        var target = await LeaksAsync("net10.0", "A");
+        var target = await LeaksAsync("net11.0", "A");
 
         Assert.Contains(
             "has a merge conflict at line 2",
@@ -181,9 +181,9 @@ public sealed class BaselineTests : IDisposable
     [Fact]
     public async Task Shows_the_warnings_that_it_newly_accepts()
     {
-        Write(await LeaksAsync("net10.0", "Old"));
+        Write(await LeaksAsync("net11.0", "Old"));
 
-        var result = Write(await LeaksAsync("net10.0", "Old", "New")) with { Folder = Folder };
+        var result = Write(await LeaksAsync("net11.0", "Old", "New")) with { Folder = Folder };
 
         Assert.Matches(
             @"^Added to the baseline:\n  App/Reader.cs\(2,\d+\): MT2001: .*\n\n",

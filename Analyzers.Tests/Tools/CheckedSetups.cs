@@ -80,7 +80,7 @@ public sealed class CheckedSetups(InstalledTool tool) : IAsyncLifetime
             $"{Folder}/Semicolon",
             """
             <TargetFrameworks>
-              net10.0;
+              net11.0;
             </TargetFrameworks>
             <MemTracePools Condition="'$(Configuration) $(Edition)' == 'Release Pooled'">true</MemTracePools>
             """

@@ -39,7 +39,7 @@ internal static class CheckedSources
     public static CSharpCompilation Compile(string source, string file = "App/Reader.cs") =>
         TestCompilation.Create(source, PathOf(file)).Compilation;
 
-    public static Task<TargetResult> CheckAsync(Compilation compilation, string framework = "net10.0")
+    public static Task<TargetResult> CheckAsync(Compilation compilation, string framework = "net11.0")
     {
         var options = new AddedSettings(checksPools: true, []).AddTo(new AnalyzerOptions([]));
         return TargetResult.CheckAsync(

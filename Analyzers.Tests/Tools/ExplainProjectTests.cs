@@ -9,7 +9,7 @@ public sealed class ExplainProjectTests : IDisposable
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>net11.0</TargetFramework>
           </PropertyGroup>
           <Target Name="Warn" BeforeTargets="CoreCompile">
             <Warning Text="A warning does not keep a project from loading." />

@@ -58,7 +58,7 @@ public sealed class InstalledAnnotationTests(InstalledTool tool)
     private void Create(string folder, string package)
     {
         const string StorageProperties = """
-            <TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>
+            <TargetFrameworks>netstandard2.0;net11.0</TargetFrameworks>
             <ImplicitUsings>disable</ImplicitUsings>
             <MemTraceAnalysisMode>None</MemTraceAnalysisMode>
             <MemTraceGenerateAttributes>false</MemTraceGenerateAttributes>

@@ -52,7 +52,7 @@ public sealed class InstalledGateTests(InstalledTool tool)
             "Razor/src/Web/Web.csproj",
             $"""
             <Project Sdk="Microsoft.NET.Sdk.Razor">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" />{ReferenceToCore}</ItemGroup>
             </Project>
             """

@@ -28,7 +28,7 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
     {
         WriteProjects(
             "Packed",
-            "<TargetFrameworks>net10.0;net10.0-windows</TargetFrameworks><GenerateDocumentationFile>true</GenerateDocumentationFile>"
+            "<TargetFrameworks>net11.0;net11.0-windows</TargetFrameworks><GenerateDocumentationFile>true</GenerateDocumentationFile>"
         );
         WriteTest("Packed", """Xunit.Assert.True(File.Exists(AppContext.BaseDirectory + "../../../FrameTests.cs"));""");
         await tool.DotNetAsync(0, "build", "Packed/Lib");
@@ -38,7 +38,7 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
             "test",
             "Packed/Tests",
             "-f",
-            "net10.0",
+            "net11.0",
             "--",
             "--no-build",
             "--report-xunit-trx"
@@ -46,7 +46,7 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
 
         Assert.Contains(Reached, output);
         Assert.Contains("warning MT2001", output);
-        Assert.DoesNotContain("Checking Lib(net10.0-windows)", output);
+        Assert.DoesNotContain("Checking Lib(net11.0-windows)", output);
         Assert.Empty(InstrumentedFiles("Packed"));
         Assert.Single(Directory.GetFiles(tool.PathOf("Packed"), "*.trx", SearchOption.AllDirectories));
         await tool.DotNetAsync(0, "pack", "Packed/Lib", "--no-build", "-c", "Debug");
@@ -72,7 +72,7 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
             """
         );
 
-        Assert.Contains(Reached, await tool.MemTraceAsync(0, "test", "Basic", "--framework", "net10.0"));
+        Assert.Contains(Reached, await tool.MemTraceAsync(0, "test", "Basic", "--framework", "net11.0"));
         Assert.Empty(InstrumentedFiles("Basic"));
     }
 

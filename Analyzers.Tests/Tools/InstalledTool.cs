@@ -50,7 +50,7 @@ public sealed class InstalledTool : IAsyncLifetime
 
     public void Write(string path, string content) => _user.Write(path, content);
 
-    /// <summary>The project has the name of its folder. It targets .NET 10, unless the properties name a framework.</summary>
+    /// <summary>The project has the name of its folder. It targets .NET 11, unless the properties name a framework.</summary>
     public void WriteProject(
         string folder,
         string properties = "",
@@ -61,7 +61,7 @@ public sealed class InstalledTool : IAsyncLifetime
     {
         var framework = properties.Contains("<TargetFramework", StringComparison.Ordinal)
             ? ""
-            : "<TargetFramework>net10.0</TargetFramework>";
+            : "<TargetFramework>net11.0</TargetFramework>";
         Write(
             $"{folder}/{Path.GetFileName(folder)}.{extension}",
             $"""

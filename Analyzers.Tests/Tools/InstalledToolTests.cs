@@ -63,7 +63,7 @@ public sealed class InstalledToolTests(InstalledTool tool)
         string[] filtered = ["check", "Shop/Wire.slnf", "--pools", "--no-restore"];
         await tool.MemTraceAsync(
             1,
-            [.. filtered, "--framework", "net10.0", "--format", "sarif", "--output", "out/log.sarif"]
+            [.. filtered, "--framework", "net11.0", "--format", "sarif", "--output", "out/log.sarif"]
         );
         Assert.Contains("\"uri\": \"Wire/Frames.cs\"", File.ReadAllText(tool.PathOf("out/log.sarif")));
 
@@ -101,15 +101,15 @@ public sealed class InstalledToolTests(InstalledTool tool)
         tool.Write("Shop/Wire.slnf", """{ "solution": { "path": "Shop.slnx", "projects": ["Wire\\Wire.csproj"] } }""");
         tool.Write("Shop/Wire/Frames.cs", Frames);
         tool.Write("Shop/Tests/FrameTests.cs", Tests);
-        tool.WriteProject("Shop/Wire", "<TargetFrameworks>net10.0;net10.0-windows</TargetFrameworks>", "");
+        tool.WriteProject("Shop/Wire", "<TargetFrameworks>net11.0;net11.0-windows</TargetFrameworks>", "");
         tool.WriteProject(
             "Shop/Old",
-            "<TargetFramework>net10.0</TargetFramework>",
+            "<TargetFramework>net11.0</TargetFramework>",
             """<PackageReference Include="Absent" Version="1.0.0" />"""
         );
         tool.WriteProject(
             "Shop/Tests",
-            "<TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType>",
+            "<TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType>",
             $"""{InstalledTool.Xunit}<ProjectReference Include="../Wire/Wire.csproj" />"""
         );
     }

@@ -130,7 +130,7 @@ public sealed class SolutionHolderTests : IDisposable
         File.WriteAllLines(
             BaselineOf("App"),
             members.Select(member =>
-                BaselineFile.AttributeFor(Descriptors.MT1007BorrowKept, member) + " // App.csproj (net10.0)"
+                BaselineFile.AttributeFor(Descriptors.MT1007BorrowKept, member) + " // App.csproj (net11.0)"
             )
         );
 
@@ -499,7 +499,7 @@ public sealed class SolutionHolderTests : IDisposable
                 TestCompilation.Create(File.ReadAllText(BaselineOf(name)), BaselineOf(name)).Tree
             );
         var options = new AddedSettings(checksPools: false, []).AddTo(new([]));
-        return new(name, path, compilation, options) { Framework = "net10.0" };
+        return new(name, path, compilation, options) { Framework = "net11.0" };
     }
 
     private async Task<SolutionResult> CheckAsync(params LoadedProject[] projects)

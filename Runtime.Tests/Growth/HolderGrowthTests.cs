@@ -69,12 +69,12 @@ public sealed class HolderGrowthTests : MeasuringTest
         MemoryGrowth growth = Root.Repeat(() => bus.Changed += new Version().ToString, bus);
 
         Assert.Equal(
-            "Bus.Changed grows by 104 bytes with each run: 1 Func<String>, 1 Version.\n"
+            "Bus.Changed grows by 96 bytes with each run: 1 Func<String>, 1 Version.\n"
                 + "If it has a limit that 128 runs do not reach, pass its name to Without.",
             growth.Failure()
         );
         Assert.Equal(
-            [("Func<String>", 1.0, 64.0), ("Version", 1, 32), ("Object[]", 0, 8)],
+            [("Func<String>", 1.0, 56.0), ("Version", 1, 32), ("Object[]", 0, 8)],
             Assert.Single(growth.Holders).Types.Select(type => (type.Name, type.CountPerRun, type.BytesPerRun))
         );
         Assert.StartsWith($"{growth.Holders[0]}\n", growth.ToString());

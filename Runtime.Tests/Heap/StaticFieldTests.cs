@@ -4,7 +4,7 @@ using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Heap;
 
-/// <summary>A reading of a service provider has the program's static fields. <c>Net8/</c> runs the same survey on .NET 8.</summary>
+/// <summary>A reading of a service provider has the program's static fields. <c>Older/</c> runs the same survey on .NET 8 and 10.</summary>
 public sealed class StaticFieldTests : MeasuringTest
 {
     [Fact]

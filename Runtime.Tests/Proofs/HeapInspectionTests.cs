@@ -63,11 +63,12 @@ public sealed class HeapInspectionTests(ITestOutputHelper output)
     private static Dictionary<string, HeapSum> ReadHeap(int process)
     {
         // ClrMD unloads this library, but each thread that has used it calls into it when the thread ends. So it must stay loaded.
-        if (OperatingSystem.IsLinux()) NativeLibrary.Load(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "libmscordaccore.so"));
+        var reader = Directory.GetFiles(RuntimeEnvironment.GetRuntimeDirectory(), "*mscordaccore.*").Single();
+        if (OperatingSystem.IsLinux()) NativeLibrary.Load(reader);
 
         // A snapshot that the process makes of itself: whoever starts a process also waits for its signals, which a debugger would miss.
         using var target = DataTarget.CreateSnapshotAndAttach(process);
-        using var runtime = target.ClrVersions.Single().CreateRuntime();
+        using var runtime = target.ClrVersions.Single().CreateRuntime(reader, ignoreMismatch: true);
         var sums = new Dictionary<string, HeapSum>();
         foreach (var held in runtime.Heap.EnumerateObjects().Where(one => one.Type?.Name == Held))
         {

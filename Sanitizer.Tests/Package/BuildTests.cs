@@ -17,9 +17,9 @@ public sealed class BuildTests(UserSolution solution)
         (await solution.RunAsync("App", "run")).Passed(Plain);
         (await solution.RunAsync("App", "run", "--no-build", Sanitize)).Failed("MEMTRACE12");
         (await solution.RunAsync("App", "run", "--no-restore", Sanitize)).Passed(Poisoned, "0 faults, 0 leaking sites");
-        (await solution.RunAsync("App", "bin/Debug/net10.0/App.dll", "twice")).EndedWith(86).Failed("Second return");
+        (await solution.RunAsync("App", "bin/Debug/net11.0/App.dll", "twice")).EndedWith(86).Failed("Second return");
         if (!OperatingSystem.IsWindows())
-            (await solution.RunAsync("App", "bin/Debug/net10.0/App.dll", "terminate")).Failed("0 faults", "Report: ");
+            (await solution.RunAsync("App", "bin/Debug/net11.0/App.dll", "terminate")).Failed("0 faults", "Report: ");
         (await solution.RunAsync("App", "run", "--no-restore")).Passed(Plain);
 
         AssertNoSanitizerIn("App/bin");

@@ -100,7 +100,7 @@ public sealed class RunnerTests(UserSolution solution)
     /// <summary>Only the first run of a project builds it.</summary>
     private Task<DotNetResult> TestAsync(string project, string[] classes, params string[] options)
     {
-        string[] build = File.Exists(solution.PathOf($"{project}/bin/Debug/net10.0/{project}.dll"))
+        string[] build = File.Exists(solution.PathOf($"{project}/bin/Debug/net11.0/{project}.dll"))
             ? ["--no-build"]
             : [];
         return solution.RunAsync(

@@ -120,7 +120,7 @@ public sealed class UserSolution : IAsyncLifetime
         AddProject(
             name,
             programs,
-            $"<PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>{xml}"
+            $"<PropertyGroup><TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>{xml}"
         );
 
     /// <summary>Adds a project that compiles these folders of Programs.</summary>
@@ -166,7 +166,7 @@ public sealed class UserSolution : IAsyncLifetime
             .Single(attribute => attribute.Key == key)
             .Value!;
 
-    private string ReportFolder(string project) => PathOf($"{project}/bin/Debug/net10.0/memtrace-reports");
+    private string ReportFolder(string project) => PathOf($"{project}/bin/Debug/net11.0/memtrace-reports");
 
     private void AddTests(TestProject project)
     {

@@ -111,5 +111,5 @@ public sealed class RunTests : LedgerFixture
         Assert.Contains("each project that rents", Summary.Write(new Ledger().CreateReport(), "App", "report.json"));
 
     private Run Start(string reports, bool leaksAreErrors = false, string? statusFolder = null) =>
-        new(Ledger, new Settings("App", "net10.0", leaksAreErrors, reports), _console, statusFolder);
+        new(Ledger, new Settings("App", "net11.0", leaksAreErrors, reports), _console, statusFolder);
 }

@@ -12,10 +12,10 @@ public sealed class SettingsTests : IDisposable
     [Fact]
     public void RelativeReportFolder_IsBesideTheFile()
     {
-        Write("App", "net10.0", "error", "reports");
+        Write("App", "net11.0", "error", "reports");
 
         Assert.Equal(
-            new Settings("App", "net10.0", LeaksAreErrors: true, Path.Combine(_folder.Path, "reports")),
+            new Settings("App", "net11.0", LeaksAreErrors: true, Path.Combine(_folder.Path, "reports")),
             Settings.Read("missing", _folder.Path)
         );
     }

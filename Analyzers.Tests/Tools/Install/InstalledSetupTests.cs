@@ -85,10 +85,10 @@ public sealed class InstalledSetupTests(InstalledTool tool)
     }
 
     [Theory]
-    [InlineData("PackedOne", "<TargetFramework>net10.0</TargetFramework>")]
+    [InlineData("PackedOne", "<TargetFramework>net11.0</TargetFramework>")]
     [InlineData(
         "PackedTwo",
-        "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks><LangVersion>12</LangVersion>"
+        "<TargetFrameworks>netstandard2.0;net11.0</TargetFrameworks><LangVersion>12</LangVersion>"
     )]
     public async Task PackedLibrary_DependsOnTheRuntime_OnlyOnceItUsesIt(string library, string frameworks)
     {
@@ -155,7 +155,7 @@ public sealed class InstalledSetupTests(InstalledTool tool)
         // An old framework, below a nested file that does not import the one above it.
         tool.WriteProject(
             $"{Folder}/Core",
-            "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks><LangVersion>12</LangVersion>"
+            "<TargetFrameworks>netstandard2.0;net11.0</TargetFrameworks><LangVersion>12</LangVersion>"
         );
         tool.Write($"{Folder}/Core/Directory.Build.targets", "<Project />");
         tool.Write(

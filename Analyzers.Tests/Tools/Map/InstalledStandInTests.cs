@@ -24,7 +24,7 @@ public sealed class InstalledStandInTests(InstalledTool tool)
         tool.WriteProject("Broken/Future", "<TargetFramework>net99.0</TargetFramework>", ReferenceTo("Old"));
         tool.WriteProject(
             "Broken/Desktop",
-            "<TargetFramework>net10.0-windows</TargetFramework><UseWPF>true</UseWPF>",
+            "<TargetFramework>net11.0-windows</TargetFramework><UseWPF>true</UseWPF>",
             ReferenceTo("Old")
         );
         tool.Write(

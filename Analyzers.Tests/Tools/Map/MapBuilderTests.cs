@@ -199,17 +199,11 @@ public sealed class MapBuilderTests
     [Fact]
     public async Task LibraryCache_IsMapped_AndCheckedWithItsOption()
     {
-        var library = Load(
-            "namespace Microsoft.Extensions.Caching.Distributed; public interface IDistributedCache { byte[] Get(string key); }",
-            "Microsoft.Extensions.Caching.Abstractions"
-        );
         var project = Load(
             """
             using Microsoft.Extensions.Caching.Distributed;
             public class Reader(IDistributedCache files) { byte[]? _last; public void Read() => _last = files.Get("a"); }
-            """ + PageCache,
-            "App",
-            library
+            """ + PageCache
         );
         var turnedOff = project with
         {
@@ -231,20 +225,16 @@ public sealed class MapBuilderTests
     [Fact]
     public void Summary_HasTheNumbersOfACheck()
     {
-        var library = Load(
-            "namespace Microsoft.Extensions.Caching.Distributed; public interface IDistributedCache { byte[] Get(string key); }",
-            "Microsoft.Extensions.Caching.Abstractions"
-        );
         const string Reader = """
             public class Reader(ICache cache, Microsoft.Extensions.Caching.Distributed.IDistributedCache files, EntryCache log)
             {
                 byte[]? _last, _tag;
-                public long Length() => files.Get("a").Length + log.FirstIndex;
+                public long Length() => files.Get("a")!.Length + log.FirstIndex;
                 public void Read() => _last = cache.Bytes(0);
                 public void Tag() => _tag = cache.Bytes(0).AsSpan(0, 4).ToArray();
             }
             """;
-        var project = Load(HolderRun.Cache + Reader, "App", library);
+        var project = Load(HolderRun.Cache + Reader);
 
         var map = MapOf(project);
 

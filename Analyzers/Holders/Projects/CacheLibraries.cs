@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.Projects;
 
 /// <summary>Tells whether a project may use a cache library, without binding its code.</summary>
-/// <remarks>Each web project references such a library, and most use none of it. Those must not pay for a search for <c>Get</c>.</remarks>
+/// <remarks>Since .NET 11, each project references such a library, and most use none of it. Those must not pay for a search for <c>Get</c>.</remarks>
 internal static class CacheLibraries
 {
     /// <summary>A part of the namespace of each library. To name a cache, some file of the project has to spell it.</summary>
@@ -30,5 +30,10 @@ internal static class CacheLibraries
     private static bool MayExposeCache(IAssemblySymbol reference) =>
         !reference.Name.StartsWith("Microsoft.", StringComparison.Ordinal)
         && !KnownAssemblies.IsRuntime(reference.Name)
-        && reference.Modules.SelectMany(module => module.ReferencedAssemblies).Any(used => Includes(used.Name));
+        && UsesLibrary(reference);
+
+    /// <summary>A compiled assembly lists the references that it uses. A project in source lists all that it has.</summary>
+    private static bool UsesLibrary(IAssemblySymbol reference) =>
+        reference.Modules.SelectMany(module => module.ReferencedAssemblies).Any(used => Includes(used.Name))
+        && reference.Locations.Any(place => place.SourceTree is not { } file || NamesLibrary(file));
 }

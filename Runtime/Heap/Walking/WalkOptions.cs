@@ -14,6 +14,6 @@ internal sealed record WalkOptions
     /// <summary>Tests replace it to stand for a runtime that cannot be asked.</summary>
     public Func<InitializedClasses?> FindInitializedClasses { get; init; } = static () => InitializedClasses.OfRuntime;
 
-    /// <summary>Replaces <see cref="object.GetType"/> in tests. On .NET 11, that can throw.</summary>
+    /// <summary>Replaces <see cref="object.GetType"/> in tests. That throws for the paused async methods of .NET 11 itself.</summary>
     public Func<object, Type>? ReadType { get; init; }
 }

@@ -13,7 +13,7 @@ namespace MemTrace.Tool.Projects;
 /// <param name="Options">The project's own settings, and those of the command line.</param>
 internal sealed record LoadedProject(string Name, string Path, Compilation Compilation, AnalyzerOptions Options)
 {
-    /// <summary>Such as <c>net10.0</c>. Empty if it is not known.</summary>
+    /// <summary>Such as <c>net11.0</c>. Empty if it is not known.</summary>
     public string Framework { get; init; } = "";
 
     /// <summary>The warnings and errors of MSBuild. They may explain compiler errors.</summary>

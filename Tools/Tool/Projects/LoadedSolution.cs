@@ -239,7 +239,7 @@ internal sealed class LoadedSolution : IDisposable
     {
         new XElement(
             "Project",
-            new XElement("PropertyGroup", new XElement("TargetFramework", "net10.0")),
+            new XElement("PropertyGroup", new XElement("TargetFramework", "net11.0")),
             new XElement(
                 "ItemGroup",
                 projects.Select(project => new XElement(
