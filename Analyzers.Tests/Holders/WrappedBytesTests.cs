@@ -3,12 +3,27 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
-/// <summary>A holder gets MT1010 at its own place, whether a record is around the bytes in the cache, in the holder, in both or in neither.</summary>
+/// <summary>A holder gets MT1010 at its own place, whether a record or a union is around the bytes in the cache, in the holder, in both or in neither.</summary>
 public sealed class WrappedBytesTests
 {
     private const string Marker = "/* holder */";
 
     private static readonly string[] s_forms = ["LENT", "LENT.ToArray()", "LENT[1..]", "Encode(LENT)"];
+
+    private static readonly string[] s_lent =
+    [
+        "cache.Bytes(id)",
+        "cache.Get(id).Data",
+        "(index.Find(id) switch { Page page => page.Data, int => [] })",
+    ];
+
+    private static readonly (string Type, string Value)[] s_kept =
+    [
+        ("byte[]", "bytes"),
+        ("Parcel", "new Parcel(id, bytes)"),
+        ("Body", "bytes"),
+        ("Reply<Parcel>", "new Reply<Parcel>(new Parcel(id, bytes))"),
+    ];
 
     /// <summary><c>KEPT</c> is the value, and <c>ITEM</c> its type.</summary>
     private static readonly Place[] s_places =
@@ -20,7 +35,7 @@ public sealed class WrappedBytesTests
         new($"List<ITEM> _kept = []; {Marker}\nvoid Keep(ITEM item) => _kept.Add(item);", "Keep(KEPT);"),
         new("", $"await output.WriteAsync(KEPT); {Marker}"),
         new("", $"await peer.SendAsync(KEPT); {Marker}", IsBrief: true),
-        new("", $"var item = KEPT;\nawait Task.Delay(id); {Marker}\npeer.Write(item);", IsBrief: true),
+        new("", $"ITEM item = KEPT;\nawait Task.Delay(id); {Marker}\npeer.Write(item);", IsBrief: true),
     ];
 
     /// <summary><c>STORE</c> is the store.</summary>
@@ -44,15 +59,15 @@ public sealed class WrappedBytesTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public async Task Record_ChangesNeitherTheRuleNorThePlace(int seed)
+    public async Task Wrapper_ChangesNeitherTheRuleNorThePlace(int seed)
     {
         var random = new Random(seed);
         var (form, place) = (Pick(s_forms), Pick(s_places));
         var count = Pick([.. s_counts.Where(one => place.IsBrief ? !one.NeedsLastingHolder : !one.NeedsBriefHolder)]);
 
-        foreach (var lent in new[] { "cache.Bytes(id)", "cache.Get(id).Data" })
+        foreach (var lent in s_lent)
         {
-            foreach (var (type, kept) in new[] { ("byte[]", "bytes"), ("Parcel", "new Parcel(id, bytes)") })
+            foreach (var (type, kept) in s_kept)
             {
                 var source = Source(form.Replace("LENT", lent), place, count)
                     .Replace("ITEM", type)
@@ -72,8 +87,11 @@ public sealed class WrappedBytesTests
         $$"""
             {{HolderRun.Cache}}
             public sealed record Parcel(int Id, byte[] Body);
+            public union Body(byte[], int);
+            public union Reply<T>(T, int);
+            public interface IIndex { [LendsMemory] Reply<Page> Find(int id); }
             public interface IPeer { Task SendAsync(ITEM item); void Write(ITEM item); }
-            public class Sender(ICache cache, MemoryTrace trace, IPeer peer)
+            public class Sender(ICache cache, IIndex index, MemoryTrace trace, IPeer peer)
             {
             {{place.Members}}
             static byte[] Encode(byte[] data) => [0, .. data];

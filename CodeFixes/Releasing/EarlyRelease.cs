@@ -37,7 +37,9 @@ internal static class EarlyRelease
 
                 var isBreak = next is BreakStatementSyntax;
                 var target = next.Ancestors()
-                    .First(outer => IsLoop(outer) || (isBreak && outer is SwitchStatementSyntax));
+                    .First(outer =>
+                        (IsLoop(outer) || (isBreak && outer is SwitchStatementSyntax)) && MayBeLeftBy(next, outer)
+                    );
                 return !target.Span.Contains(fault.Acquisition.Span) && (!isBreak || IsFollowedByWork(target));
             }
         }
@@ -51,6 +53,11 @@ internal static class EarlyRelease
                 .SelectMany(Following)
                 .Any(next => IsWork(fault, next));
     }
+
+    /// <summary><c>break outer;</c> leaves only the statement with that label.</summary>
+    private static bool MayBeLeftBy(SyntaxNode jump, SyntaxNode statement) =>
+        jump.ChildNodes().OfType<IdentifierNameSyntax>().FirstOrDefault() is not { } name
+        || (statement.Parent as LabeledStatementSyntax)?.Identifier.ValueText == name.Identifier.ValueText;
 
     /// <summary>
     /// Wraps the statements before an early release in <c>try</c> and moves the release to <c>finally</c>. Returns null if

@@ -57,7 +57,7 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
             return false;
         var read = path.State[_element]
             .Fields.Select(part => part.Field)
-            .Where(field => field.Member is not null)
+            .Where(field => field.Member is not null || (field == Field.Count && declared.Element is null))
             .ToList();
         if (_element is Symbol { Source: SymbolSource.Created, Type: { } made })
             return !declared.IsSubtypeOf(made)
@@ -70,5 +70,6 @@ internal sealed class ElementDoubts(PathRun path, ElementChange change, List<Siz
         return (isClassTested || path.State.Tally.Update is not null) && read.Exists(field => Lacks(declared, field));
     }
 
-    private static bool Lacks(IrType type, Field field) => type.Declared(new(field.Name)).Type is null;
+    private static bool Lacks(IrType type, Field field) =>
+        type.Declared(field == Field.Count ? field : new(field.Name)).Type is null;
 }

@@ -261,8 +261,14 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
     /// <summary>The compiler does not show the calls that fill a collection class of the project.</summary>
     private Node? Collection(ICollectionExpressionOperation collection)
     {
-        var (created, elements) = (New(collection), EvaluateAll(collection.Elements));
-        var arguments = EvaluateAll(collection.ChildOperations.Except(collection.Elements));
+        var start = CollectionArguments.StartOf(collection);
+        var arguments = EvaluateAll(
+            collection.ChildOperations.Except([.. collection.Elements, start?.Parent]).OfType<IOperation>()
+        );
+        var (created, elements) = (
+            New(collection),
+            EvaluateAll(start is null ? collection.Elements : [start, .. collection.Elements])
+        );
         writer.LeaveUnchecked(
             created?.Shape is { Kind: ShapeKind.Object, Parts: [] } ? [.. arguments, .. elements] : arguments,
             $"a collection expression passes them to '{collection.Type?.Name}'"

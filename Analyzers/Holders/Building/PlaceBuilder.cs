@@ -18,7 +18,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 AccessSlot.Of(kept),
                 kept.Type
             ),
-            _ => member.Read(Definitions.VariableOf(place)!, place),
+            _ => UnionCases.Narrow(writer, member.Read(Definitions.VariableOf(place)!, place), place),
         };
 
     /// <summary><c>values[index]</c> or <c>values[range]</c>. A range of an array or a string is a copy.</summary>
@@ -219,6 +219,8 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 
     private Node? Read(IMemberReferenceOperation reference, Node? owner)
     {
+        if (Unions.IsContent(reference.Member))
+            return writer.Link(owner, writer.Value(reference.Type));
         var slot = SlotOf(reference.Member);
         if (reference is IPropertyReferenceOperation { Property.GetMethod: { } getter } property)
         {

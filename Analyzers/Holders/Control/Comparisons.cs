@@ -62,15 +62,42 @@ internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?
             IBinaryPatternOperation both => Matches(both.LeftPattern) & Matches(both.RightPattern),
             IListPatternOperation { Patterns: [] } => false,
 
+            ITypePatternOperation or IDeclarationPatternOperation when IsCaseWithoutBytes(pattern) => false,
+
             // 'is { }' and 'is { Length: > 0 }' test no type, and ask the same of each part.
             IRecursivePatternOperation { DeconstructionSubpatterns: [] } parts when KeepsType(parts) =>
                 parts.PropertySubpatterns.All(part => Matches(part.Pattern) == true) ? true : null,
-            IDeclarationPatternOperation when KeepsType(pattern) => true,
+            ITypePatternOperation or IDeclarationPatternOperation when KeepsType(pattern) => true,
             _ => null,
         };
 
+    /// <summary>A union is presumed to have its bytes. So a test for its only case with bytes passes.</summary>
     private static bool KeepsType(IPatternOperation pattern) =>
-        SymbolFacts.Same(pattern.InputType.WithoutNullable(), pattern.NarrowedType);
+        SymbolFacts.Same(pattern.InputType.WithoutNullable(), pattern.NarrowedType)
+        || (CasesWithBytes(pattern) is [var only] && SymbolFacts.Same(only, pattern.NarrowedType));
+
+    private static bool IsCaseWithoutBytes(IPatternOperation pattern) =>
+        CasesWithBytes(pattern) is not []
+        && Unions.IsCase(pattern.NarrowedType, pattern.InputType.WithoutNullable())
+        && IsOnlyStatus(pattern.NarrowedType);
+
+    private static List<ITypeSymbol> CasesWithBytes(IPatternOperation pattern) =>
+        [.. Unions.CasesOf(pattern.InputType.WithoutNullable()).Where(one => !IsOnlyStatus(one))];
+
+    /// <summary>An error, a number, or an object of numbers and strings, such as <c>record Miss(string Key)</c>.</summary>
+    private static bool IsOnlyStatus(ITypeSymbol type) =>
+        type.IsException()
+        || PlainTypes.IsScalar(type)
+        || (
+            type is INamedTypeSymbol { IsAbstract: false, DeclaringSyntaxReferences: not [] }
+            && type.SelfAndBases()
+                .SelectMany(part => part.GetMembers().OfType<IFieldSymbol>())
+                .All(field =>
+                    field.IsStatic
+                    || PlainTypes.IsScalar(field.Type)
+                    || field.Type.SpecialType == SpecialType.System_String
+                )
+        );
 
     private bool IsBelow(IOperation limit) =>
         limit.ConstantValue.HasValue

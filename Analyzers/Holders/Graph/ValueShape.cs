@@ -167,6 +167,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         {
             null or ITypeParameterSymbol or { TypeKind: TypeKind.Delegate } => [],
             INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(element => element.Type),
+            _ when outer.IsUnion() => Unions.CasesOf(outer),
             { IsValueType: true } when table.HasSource(outer) && outer.HasAttribute("InlineArrayAttribute") => outer
                 .GetMembers()
                 .OfType<IFieldSymbol>()
@@ -188,6 +189,8 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
             { SpecialType: SpecialType.System_Void } or { TypeKind: TypeKind.Error } => ShapeKind.Empty,
             _ when PlainTypes.IsScalar(type) || HasTag("empty") => ShapeKind.Empty,
             _ when IsTuple(type) => ShapeKind.Tuple,
+            _ when type.IsUnion() => ShapeKind.Container,
+            _ when Unions.IsInterface(type) => ShapeKind.Any,
             INamedTypeSymbol when table.HasSource(type) => ShapeKind.Object,
             _ when HasTag("text") => ShapeKind.Text,
             _ when IsSequenceOfValues() => Parts[0].Type.SpecialType == SpecialType.System_Char
@@ -222,7 +225,7 @@ internal enum ShapeKind
     Tuple,
     Delegate,
 
-    /// <summary>A .NET collection, task or channel, or a collection of protobuf.</summary>
+    /// <summary>A .NET collection, task or channel, a collection of protobuf, or a union.</summary>
     Container,
 
     /// <summary>A type whose source is in sight.</summary>

@@ -18,7 +18,9 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         var found = Find(value, fact, kind, part => mayBeEntry && (MayHave(part, kind) || IsNativeBlock(part)));
 
         // Of the strings in a pair, the first is the key.
-        return kind == ShapeKind.Bytes ? found : found.Reverse().Take(1);
+        return kind == ShapeKind.Bytes || value.Layers.Any(layer => layer.Type.IsUnion())
+            ? found
+            : found.Reverse().Take(1);
     }
 
     /// <summary>The payload in a member of an entry. Beside the entry's own buffer, an object without one is only a link.</summary>

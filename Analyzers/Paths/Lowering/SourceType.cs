@@ -46,6 +46,12 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
 
     public override IrType? Element => field ??= context.TypeOf(TypeShapes.ElementOf(Symbol));
 
+    /// <summary>What a union can stand for, also through the unions in it.</summary>
+    private List<SourceType> Contents =>
+        field ??= Graphs
+            .Closure([this], outer => Unions.CasesOf(outer.Symbol).Select(one => context.TypeOf(one)))
+            .FindAll(content => !content.Symbol.IsUnion());
+
     public override bool Has(TypeTraits traits)
     {
         for (var trait = TypeTraits.Scalar; (traits & ~_asked) != 0; trait = (TypeTraits)((int)trait << 1))
@@ -74,10 +80,12 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 is { IsIdentity: true }
                     or { IsImplicit: true, IsReference: true }
             || Symbol.SelfAndBases().Contains(target, SymbolEqualityComparer.Default)
+            || (target.IsUnion() && ((SourceType)other).Contents.Exists(IsSubtypeOf))
         );
 
     public override bool Overlaps(IrType other) =>
         Has(TypeTraits.Generic)
+        || Symbol.IsUnion()
         || IsSubtypeOf(other)
         || other.IsSubtypeOf(this)
         || context.Compilation.ClassifyCommonConversion(Symbol, ((SourceType)other).Symbol).IsReference;
@@ -111,7 +119,8 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 || Symbol.SpecialType is SpecialType.System_String or SpecialType.System_Void,
             TypeTraits.Nullable => !symbol.IsValueType
                 || !ReferenceEquals(symbol, Symbol)
-                || symbol is IPointerTypeSymbol,
+                || symbol is IPointerTypeSymbol
+                || symbol.IsUnion(),
             TypeTraits.HoldsCopies => !Has(TypeTraits.Scalar)
                 && (
                     Symbol is ITypeParameterSymbol or { SpecialType: SpecialType.System_Object }

@@ -47,7 +47,8 @@ internal sealed class CreationLowering(BodyBuilder code)
             ),
             ICollectionExpressionOperation { Type: { } type } collection when IsSystem(type) => List(
                 collection.Elements,
-                type
+                type,
+                CollectionArguments.StartOf(collection)
             ),
             IDelegateCreationOperation
             {
@@ -95,28 +96,26 @@ internal sealed class CreationLowering(BodyBuilder code)
         return result;
     }
 
-    private int List(IReadOnlyList<IOperation> elements, ITypeSymbol? type)
+    private int List(IReadOnlyList<IOperation> written, ITypeSymbol? type, IOperation? start = null)
     {
-        int[] first =
-        [
-            .. elements.TakeWhile(element => element is not ISpreadOperation).Select(code.Expressions.Copied),
-        ];
+        var elements = start is null ? written : [start, .. written];
+        int[] first = [.. elements.TakeWhile(element => SequenceIn(element) is null).Select(code.Expressions.Copied)];
         var list = code.Emit(OpCode.NewList, first, type: code.TypeOf(type));
         var spreads = new List<int>();
         foreach (var element in elements.Skip(first.Length))
         {
-            if (element is ISpreadOperation custom && EnumeratesCopies(custom.Operand.WithoutConversions().Type))
+            if (SequenceIn(element) is not { } sequence)
+                code.Do(OpCode.Append, [list, code.Expressions.Copied(element)]);
+            else if (EnumeratesCopies(sequence.WithoutConversions().Type))
                 code.Do(
                     OpCode.Append,
-                    [list, code.Unsupported("spreading a custom enumerator", [code.Value(custom.Operand)])]
+                    [list, code.Unsupported("spreading a custom enumerator", [code.Value(sequence)])]
                 );
-            else if (element is ISpreadOperation spread)
+            else
             {
-                spreads.Add(code.Expressions.Used(spread.Operand));
+                spreads.Add(code.Expressions.Used(sequence));
                 code.Emit(OpCode.Call, [list, spreads[spreads.Count - 1]], ModelTable.Shipped["addRange"]);
             }
-            else
-                code.Do(OpCode.Append, [list, code.Expressions.Copied(element)]);
         }
 
         if (
@@ -132,6 +131,8 @@ internal sealed class CreationLowering(BodyBuilder code)
         return code.TypeOf(type)?.Has(TypeTraits.Set) == true
             ? code.Emit(OpCode.Call, [list], ModelTable.Shipped["distinct"])
             : list;
+
+        IOperation? SequenceIn(IOperation element) => element == start ? start : (element as ISpreadOperation)?.Operand;
     }
 
     /// <summary>Lowers <c>trace.Report</c> as <c>copy => trace.Report(copy)</c>.</summary>

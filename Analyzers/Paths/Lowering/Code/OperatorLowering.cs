@@ -146,6 +146,11 @@ internal sealed class OperatorLowering(BodyBuilder code)
         var value = code.Value(conversion.Operand);
         if (conversion.OperatorMethod is { } method && !method.IsLibrary())
             return code.Calls.Call(new(method, [value]));
+        if (
+            conversion.Operand.Type?.WithoutNullable().IsUnion() == true
+            && conversion.Type?.WithoutNullable().IsUnion() == false
+        )
+            return code.Calls.HideUnion(value, conversion.Type);
         if (conversion.IsTryCast && !conversion.Conversion.IsImplicit)
             return code.Choose(code.Emit(OpCode.IsType, [value], code.TypeOf(conversion.Type)), () => value, code.Null);
         var function =

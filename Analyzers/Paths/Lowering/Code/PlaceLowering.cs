@@ -81,7 +81,7 @@ internal sealed class PlaceLowering(BodyBuilder code)
     public Place Property(IPropertySymbol property, int[] operands, IOperation? instance = null)
     {
         var contract = code.Context.Contracts.For(property);
-        if (code.Context.IsCounter(property) && !property.IsIndexer)
+        if (Unions.IsContent(property) || (code.Context.IsCounter(property) && !property.IsIndexer))
             return AsField(property, operands);
         if (contract.Lends && !code.Context.Contracts.IsOfCache(property))
         {
@@ -267,6 +267,9 @@ internal sealed class PlaceLowering(BodyBuilder code)
 
     private Place Member(ISymbol member, int target)
     {
+        if (Unions.IsContent(member))
+            return Content(target, member.HeldType());
+
         // A reference to a number does not lead to the buffer that has it.
         if (member is IFieldSymbol { RefKind: not RefKind.None, Type: var referent })
             return Unknown(
@@ -295,6 +298,18 @@ internal sealed class PlaceLowering(BodyBuilder code)
                 code.Store(target, field, field.Owned is null ? value : code.Calls.Enumerated(value, member.HeldType()))
         );
     }
+
+    /// <summary>The field for one case is null while the union has another.</summary>
+    private Place Content(int union, ITypeSymbol? type) =>
+        new(
+            () =>
+                code.Choose(
+                    code.Emit(OpCode.IsType, [union], code.TypeOf(type)),
+                    () => union,
+                    () => code.Default(type)
+                ),
+            value => code.Unsupported("changing a union", [union, value])
+        );
 
     private Place Counter(Field counter, int holder) =>
         new(

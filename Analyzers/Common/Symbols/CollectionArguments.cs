@@ -1,0 +1,20 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace MemTrace.Analyzers.Common;
+
+/// <summary>The <c>with(…)</c> of a collection expression in C# 15.</summary>
+internal static class CollectionArguments
+{
+    /// <summary>The sequence that a .NET collection starts with. <c>[with(items), last]</c> has the content of <c>[..items, last]</c>.</summary>
+    public static IOperation? StartOf(ICollectionExpressionOperation collection) =>
+        collection.Type is { } type && IsSystem(type)
+            ? collection
+                .ChildOperations.OfType<IArgumentOperation>()
+                .FirstOrDefault(argument => argument.Parameter is { } parameter && IsSequence(parameter.Type))
+                ?.Value
+            : null;
+
+    private static bool IsSequence(ITypeSymbol type) =>
+        type.SelfAndBases().Any(part => part.SpecialType == SpecialType.System_Collections_IEnumerable);
+}
