@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Common;
 /// <remarks>The compiler that the analyzers are built against has no unions, so its newer members are found by name.</remarks>
 internal static class Unions
 {
-    /// <summary>Ends the cases of <c>union Nest&lt;T&gt;(T, Nest&lt;T[]&gt;)</c>, which each lead to a longer type.</summary>
+    /// <summary>A deeper union may contain any object. That ends <c>union Nest&lt;T&gt;(T, Nest&lt;T[]&gt;)</c>, whose cases get ever longer.</summary>
     private const int MaxTypeDepth = 6;
 
     private static readonly Func<ITypeSymbol, bool>? ReadIsUnion = Getter<bool>("IsUnion");
@@ -23,18 +23,18 @@ internal static class Unions
 
     /// <summary>The types that a union can contain. Empty for any other type.</summary>
     public static ImmutableArray<ITypeSymbol> CasesOf(ITypeSymbol type) =>
-        type.IsUnion() && ReadCases is not null && DepthOf(type) <= MaxTypeDepth ? ReadCases(type) : [];
+        !type.IsUnion() || ReadCases is null ? []
+        : DepthOf(type) <= MaxTypeDepth ? ReadCases(type)
+        : [.. type.SelfAndBases().Where(part => part.SpecialType == SpecialType.System_Object)];
 
     /// <summary>Whether it is the constructor or factory that puts one case into a union.</summary>
     public static bool Wraps(IMethodSymbol method) =>
         method switch
         {
-            { MethodKind: MethodKind.Constructor, Parameters: [var content] } => IsCase(
-                content.Type,
-                method.ContainingType
-            ),
-            { IsStatic: true, Name: "Create", Parameters: [var content], ContainingType.Name: "IUnionMembers" } =>
-                IsCase(content.Type, method.ReturnType),
+            { MethodKind: MethodKind.Constructor, DeclaredAccessibility: Accessibility.Public, Parameters: [_] } =>
+                method.ContainingType.IsUnion(),
+            { IsStatic: true, Name: "Create", Parameters: [_], ContainingType.Name: "IUnionMembers" } =>
+                method.ReturnType.IsUnion(),
             _ => false,
         };
 

@@ -9,6 +9,8 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <summary>Builds the reads and writes of variables, fields, properties and elements, also in patterns.</summary>
 internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
 {
+    private readonly UnionCases _unions = new(writer);
+
     public Node? Read(IOperation place) =>
         place switch
         {
@@ -18,7 +20,7 @@ internal sealed class PlaceBuilder(MemberBuilder member, GraphWriter writer)
                 AccessSlot.Of(kept),
                 kept.Type
             ),
-            _ => UnionCases.Narrow(writer, member.Read(Definitions.VariableOf(place)!, place), place),
+            _ => _unions.Narrow(member.Read(Definitions.VariableOf(place)!, place), place),
         };
 
     /// <summary><c>values[index]</c> or <c>values[range]</c>. A range of an array or a string is a copy.</summary>

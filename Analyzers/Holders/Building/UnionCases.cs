@@ -7,17 +7,20 @@ using Microsoft.CodeAnalysis.Operations;
 namespace MemTrace.Analyzers.Holders.Building;
 
 /// <summary>Finds the cases that a union variable can still have where it is read. After <c>if (result is Page) return;</c> it is no page.</summary>
-internal static class UnionCases
+internal sealed class UnionCases(GraphWriter writer)
 {
+    /// <summary>Each read costs a search of its member. After this many, a read keeps all cases.</summary>
+    private const int MaxReads = 100;
+
+    private int _reads;
+
     /// <summary>The value without the cases that cannot get here. Any other value stays as it is.</summary>
-    public static Node? Narrow(GraphWriter writer, Node? value, IOperation read)
+    public Node? Narrow(Node? value, IOperation read)
     {
         var (function, variable) = (writer.Function, Definitions.VariableOf(read)!);
-        if (
-            read.Type?.WithoutNullable() is not { } union
-            || !union.IsUnion()
-            || function.Code.Definitions.MayChange(variable)
-        )
+        if (read.Type?.WithoutNullable() is not { } union || !union.IsUnion())
+            return value;
+        if (function.Code.Definitions.MayChange(variable) || ++_reads > MaxReads)
             return value;
 
         var cases = Unions.CasesOf(union);

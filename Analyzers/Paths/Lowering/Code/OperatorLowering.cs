@@ -146,10 +146,7 @@ internal sealed class OperatorLowering(BodyBuilder code)
         var value = code.Value(conversion.Operand);
         if (conversion.OperatorMethod is { } method && !method.IsLibrary())
             return code.Calls.Call(new(method, [value]));
-        if (
-            conversion.Operand.Type?.WithoutNullable().IsUnion() == true
-            && conversion.Type?.WithoutNullable().IsUnion() == false
-        )
+        if (BoxesUnion(conversion))
             return code.Calls.HideUnion(value, conversion.Type);
         if (conversion.IsTryCast && !conversion.Conversion.IsImplicit)
             return code.Choose(code.Emit(OpCode.IsType, [value], code.TypeOf(conversion.Type)), () => value, code.Null);
@@ -162,6 +159,10 @@ internal sealed class OperatorLowering(BodyBuilder code)
             : null;
         return function is null ? value : code.Emit(OpCode.Apply, [value], function, code.TypeOf(conversion.Type));
     }
+
+    private static bool BoxesUnion(IConversionOperation conversion) =>
+        conversion.Operand.Type?.WithoutNullable().IsUnion() == true
+        && conversion.Type?.WithoutNullable().IsUnion() == false;
 
     private static bool IsFractional(ITypeSymbol? type) =>
         type?.WithoutNullable().SpecialType
