@@ -74,7 +74,7 @@ public sealed class HolderGrowthTests : MeasuringTest
             growth.Failure()
         );
         Assert.Equal(
-            [("Func<String>", 1.0, 56.0), ("Version", 1, 32), ("Object[]", 0, 8)],
+            [("Func<String>", 1.0, 56.0), ("Version", 1, 32), ("Delegate.Wrapper[]", 0, 8)],
             Assert.Single(growth.Holders).Types.Select(type => (type.Name, type.CountPerRun, type.BytesPerRun))
         );
         Assert.StartsWith($"{growth.Holders[0]}\n", growth.ToString());

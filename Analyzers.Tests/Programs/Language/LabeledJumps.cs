@@ -104,12 +104,12 @@ namespace ContinueSkipsHolderCount.Faulty
             outer:
             foreach (string key in keys)
             {
-                Page page = cache.Get(key);
-                _queue.Enqueue(page); // MT2008
+                Page item = cache.Get(key);
+                _queue.Enqueue(item); // MT2008
                 foreach (string prefix in quiet)
                     if (key.StartsWith(prefix))
                         continue outer;
-                trace.Add(page.Data.Length);
+                trace.Add(item.Data.Length);
             }
         }
 

@@ -791,9 +791,9 @@ namespace UnionQueueNotSubtracted.Faulty
 
         public void Add(string key)
         {
-            Page page = cache.Get(key);
-            _queue.Enqueue(page);
-            _bytes += page.Data.Length;
+            Page item = cache.Get(key);
+            _queue.Enqueue(item);
+            _bytes += item.Data.Length;
         }
 
         public void Drop() => _queue.Dequeue(); // MT2008
