@@ -403,3 +403,32 @@ namespace CountMovesToAnotherCounter.Faulty
         }
     }
 }
+
+// The only implementation in sight throws, and the cache's real one is elsewhere.
+namespace CacheHasOnlyAStub.Faulty
+{
+    public interface ICache
+    {
+        [LendsMemory]
+        byte[] Get(int id);
+    }
+
+    public sealed class MissingCache : ICache
+    {
+        [LendsMemory]
+        public byte[] Get(int id) => throw new NotSupportedException();
+    }
+
+    public sealed class Log(ICache cache, MemoryTrace trace)
+    {
+        private readonly List<byte[]> _pages = []; // uncounted
+
+        public void Add(int id, bool isUrgent)
+        {
+            var page = cache.Get(id);
+            _pages.Add(page);
+            if (isUrgent)
+                trace.Add(page.Length);
+        }
+    }
+}
