@@ -16,16 +16,22 @@ internal sealed class RefusalMonitor(
     // A reading gives up while the requests that were admitted last still fill the heap.
     private const int MaxReadings = 3;
 
-    // The first reading of a process describes thousands of types. That allocates some 20 MB, which a full heap does not have.
-    private const long RoomAtFirstReading = 256_000_000;
+    // The first reading of a process describes thousands of types. That allocates some 20 MB, which a small heap lacks when it is full.
+    private const long SmallHeapBytes = 1 << 30;
 
-    private bool _hasRead;
     private long _rejections;
     private long _lastRefusedAt;
 
     // The number of rejections before the present ones began. Null while the host serves.
     private long? _rejectionsBefore;
     private int _readingsLeft;
+
+    /// <summary>Makes the first reading of a small heap. Call it before the host serves, because requests need the same room.</summary>
+    public void Prepare()
+    {
+        if (pressure.Measures.Any(IsSmallHeapWithRoom))
+            reader.ReadNow();
+    }
 
     public void LogChanges()
     {
@@ -44,12 +50,11 @@ internal sealed class RefusalMonitor(
 
         if (_readingsLeft > 0)
             LogHolders();
-        else if (!_hasRead && pressure.Measures.Any(IsHeapWithLittleRoom))
-            Read();
     }
 
-    private static bool IsHeapWithLittleRoom(MemoryMeasure measure) =>
-        measure.Kind == MemoryMeasureKind.Heap && measure.LimitBytes - measure.UsedBytes < RoomAtFirstReading;
+    private static bool IsSmallHeapWithRoom(MemoryMeasure measure) =>
+        measure is { Kind: MemoryMeasureKind.Heap, LimitBytes: <= SmallHeapBytes }
+        && measure.UsedBytes <= measure.LimitBytes * 2 / 3;
 
     private static string Describe(RecountedHolder holder) =>
         string.Create(
@@ -67,18 +72,12 @@ internal sealed class RefusalMonitor(
         logger.RefusalsBegan();
     }
 
-    private HolderReading? Read()
-    {
-        _hasRead = true;
-        return reader.ReadNow();
-    }
-
     private void LogHolders()
     {
         _readingsLeft--;
 
         // The last reading may be older than the flood.
-        HolderReading? reading = Read();
+        HolderReading? reading = reader.ReadNow();
         MemoryRecount? recount = reading?.Recount;
         if (reading is { IsIncomplete: true } && _readingsLeft > 0)
             return;
