@@ -66,6 +66,16 @@ public sealed class HeapGuardTests
     }
 
     [Fact]
+    public void GarbageWhileTheCollectingThreadIsHeldUp_DoesNotMakeACollectionLookVain()
+    {
+        KeepOld(850);
+        _heap.AddGarbage(_heap.LateGarbageAfterCollection = 60);
+
+        Assert.False(_pressure.MustReject(0));
+        Assert.Equal([Generation0], _heap.Requested);
+    }
+
+    [Fact]
     public void MarksForABudget_DoNotApplyToTheHeap()
     {
         _pressure = NewPressure(

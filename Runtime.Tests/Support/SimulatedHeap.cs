@@ -9,6 +9,7 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     private long _oldGarbage;
     private long? _leftBytes;
     private long _leftOldBytes;
+    private long _garbageAtNextRead;
 
     public long AllocatedBytes { get; private set; }
 
@@ -36,6 +37,9 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     /// <summary>The garbage that other threads allocate right after each of those collections.</summary>
     public long GarbageAfterCollection { get; set; }
 
+    /// <summary>The garbage that they allocate later, just before the figures of that collection are read.</summary>
+    public long LateGarbageAfterCollection { get; set; }
+
     /// <summary>Called when <see cref="CommittedBytes"/> has changed.</summary>
     public Action? Committed { get; set; }
 
@@ -51,7 +55,12 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
         (_youngLive, _youngGarbage) = (_youngLive - (bytes - old), _youngGarbage + (bytes - old));
     }
 
-    public HeapFigures Read() => new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes);
+    public HeapFigures Read()
+    {
+        if (Interlocked.Exchange(ref _garbageAtNextRead, 0) is > 0 and long garbage)
+            AddGarbage(garbage);
+        return new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes);
+    }
 
     public void Collect(CollectionKind kind)
     {
@@ -60,6 +69,7 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
         if (kind == CollectionKind.Decommitting)
             Commit(Bytes);
         AddGarbage(GarbageAfterCollection);
+        _garbageAtNextRead = LateGarbageAfterCollection;
     }
 
     public void CollectByItself(bool isFull)

@@ -55,7 +55,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
             if (!hasRun)
                 break;
 
-            (hasCollected, usage) = (true, limit.ReadAfterCollection(heap.AllocatedBytes - allocatedBefore));
+            (hasCollected, usage) = (true, limit.ReadAfterCollection(allocatedBefore));
             if (demand.IsMetBy(usage))
             {
                 limit.Pause.End();

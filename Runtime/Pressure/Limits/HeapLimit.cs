@@ -12,9 +12,11 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     protected override bool RestsOnACount => false;
 
     // Other threads may have filled the room with new garbage already. The kept bytes alone can be those of an earlier collection.
-    public override Usage ReadAfterCollection(long newBytes)
+    public override Usage ReadAfterCollection(long allocatedBefore)
     {
+        // In this order, each new byte that the usage shows is excused, however long this thread is held up.
         Usage usage = Read();
+        long newBytes = Heap.AllocatedBytes - allocatedBefore;
         return usage.With(Math.Max(usage.KeptBytes, usage.UsedBytes - newBytes));
     }
 

@@ -36,8 +36,8 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     public Usage Read() => ShowsEvictedBytes ? ReadUsage().Without(Evicted.UncollectedBytes) : ReadUsage();
 
     /// <summary>The usage that tells whether a collection has made room.</summary>
-    /// <param name="newBytes">What was allocated since it began.</param>
-    public virtual Usage ReadAfterCollection(long newBytes) => Read();
+    /// <param name="allocatedBefore">What the process had allocated when it began.</param>
+    public virtual Usage ReadAfterCollection(long allocatedBefore) => Read();
 
     /// <summary>Also leaves out the evicted bytes that it may still show, so that they cause no second eviction.</summary>
     public Usage WithoutDoubtfulBytes(Usage usage) => ShowsEvictedBytes ? usage.Without(Evicted.DoubtfulBytes) : usage;
