@@ -19,7 +19,8 @@ internal sealed partial class ProgramGenerator
             0 => $"if (cache.TryTake(out var {x})) {{ {next(BatchDuties, x, surroundings)} }}",
             1 when surroundings.MayLeave => $"if (!cache.TryTake(out var {x})) return; {next(BatchDuties, x, surroundings)}",
             2 => $"foreach (var {x} in cache.{Pick("TakeMany", "TakeArray", "TakeLazily")}()) {{ {next(BatchDuties, x, inLoop)} }}",
-            3 => $"for (var i{x} = 0; i{x} < n; i{x}++) {{ var {x} = {BatchCall()}; {next(BatchDuties, x, inLoop)} }}",
+            // In this loop, a test of 'n' against zero would have a branch that never runs.
+            3 => $"for (var i{x} = 0; i{x} < n; i{x}++) {{ var {x} = {BatchCall()}; {next(BatchDuties, x, inLoop with { HasNumber = false })} }}",
             4 => Collected(x, surroundings, next),
             5 => $"Batch? {x} = null; if ({Condition(surroundings)}) {x} = {BatchCall()}; {Noise(surroundings)} if ({x} {Pick("!= null", "is not null")}) {{ {next(BatchDuties, x, inLoop)} }}",
             6 => Correlated(x, surroundings, next),

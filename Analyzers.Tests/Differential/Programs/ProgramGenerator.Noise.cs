@@ -34,6 +34,8 @@ internal sealed partial class ProgramGenerator
     {
         var flag = surroundings.Flags.Count == 0 ? "Sink.Flag()" : Pick([.. surroundings.Flags]);
         var other = surroundings.Flags.Count == 0 ? "Sink.Flag()" : Pick([.. surroundings.Flags]);
+        // 'a ^ a' and 'a || !a' would have a branch that never runs.
+        other = other == flag ? "Sink.Flag()" : other;
         return _random.Next(9) switch
         {
             0 or 1 or 2 => flag,
