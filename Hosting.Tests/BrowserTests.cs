@@ -17,7 +17,7 @@ public sealed class BrowserTests : HostTest
     public async Task Page_OnAPhone_ShowsNamesAsText_AndFollowsTheTrace()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
-        await StartAsync("Name=<b>store</b> LimitBytes=20000 StallAge=00:00:00.1");
+        await StartAsync("Name=<b>store</b> LimitBytes=20000 StallAge=00:00:00.1 CheckInterval=01:00:00");
         MemoryTrace odd = Root.Child("<b>a/b</b> & #?% 日志" + new string('x', 200));
         using EntryCache cache = CacheWithOneEntry(odd);
         using CachedEntries copy = cache.CopyRange(1, 2, filePath: "<b>Apply.cs", lineNumber: 7);
@@ -56,7 +56,9 @@ public sealed class BrowserTests : HostTest
 
         Assert.Empty(_errors);
 
-        App.Services.GetRequiredService<MemoryPressure>().Register(cache);
+        MemoryPressure pressure = App.Services.GetRequiredService<MemoryPressure>();
+        pressure.Register(cache);
+        pressure.Check();
         await ShowsAsync(page, "#caches", "Evicted 1 time for requests");
 
         (await blocked).Dispose();
