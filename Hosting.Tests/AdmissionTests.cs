@@ -49,7 +49,7 @@ public sealed class AdmissionTests : HostTest
         );
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task AdmittedRequest_AllocatesNothing()
     {
         await StartAsync("TraceLimit=1GB CheckInterval=01:00:00");
@@ -63,16 +63,11 @@ public sealed class AdmissionTests : HostTest
         (RequestDelegate invoke, DefaultHttpContext context) = (pipeline.Build(), new());
         await invoke(context);
 
-        // Other tests can use up the room of a reading, and the next one allocates.
-        await UntilAsync(() =>
-        {
-            long before = GC.GetAllocatedBytesForCurrentThread();
-            for (int request = 0; request < 1000; request++)
-                _ = invoke(context);
-            return GC.GetAllocatedBytesForCurrentThread() == before;
-        });
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        for (int request = 0; request < 1000; request++)
+            _ = invoke(context);
 
-        Assert.Equal(1, served % 1000);
+        Assert.Equal((0, 1001), (GC.GetAllocatedBytesForCurrentThread() - before, served));
     }
 
     [Fact]
@@ -87,7 +82,7 @@ public sealed class AdmissionTests : HostTest
         );
     }
 
-    [Theory]
+    [Theory, LongTest, OwnProcess]
     [InlineData("Source=GarbageCollector LimitBytes=1000000000 RequestsCollections=false", true)]
     [InlineData("Source=GarbageCollector LimitBytes=1000 RequestsCollections=false", false)]
     [InlineData("TraceLimit=200MB", false)]
@@ -98,7 +93,7 @@ public sealed class AdmissionTests : HostTest
         Assert.Equal(isRead, App.Services.GetRequiredService<HolderReader>().Recent is not null);
     }
 
-    [Theory]
+    [Theory, LongTest, OwnProcess]
     [InlineData(true)]
     [InlineData(false)]
     public async Task FirstRefusal_LogsTheLargestHolders_AndTheRecoveryIsLoggedToo(bool watchesServices)

@@ -70,7 +70,7 @@ public sealed class BrowserTests : HostTest
         await ShowsAsync(page, "#error:not([hidden])", $"has no child '{odd.Name}'");
     }
 
-    [Theory]
+    [Theory, OwnProcess]
     [InlineData(PhoneWidth)]
     [InlineData(DesktopWidth)]
     public async Task Page_WithDefaultOptions_AccountsForTheProcess_AndHasNoEmptyPanel(int width)
@@ -113,7 +113,7 @@ public sealed class BrowserTests : HostTest
         Assert.Empty(_errors);
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task Page_WithWatchedRoots_HasTheirHoldersAsBars_AndNamesStayText()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);

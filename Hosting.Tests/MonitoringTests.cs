@@ -271,8 +271,9 @@ public sealed class MonitoringTests : HostTest
         );
     }
 
+    // Other tests can make the native memory of this process grow.
     private static FakeLogRecord[] EventsIn(FakeLogCollector log) =>
-        [.. log.GetSnapshot().Where(one => one.Category == "MemTrace")];
+        [.. log.GetSnapshot().Where(one => one.Category == "MemTrace" && one.Id.Name != "NativeMemoryGrowing")];
 
     private IReadOnlyList<CollectedMeasurement<T>> Measure<T>(string name)
         where T : struct

@@ -3,16 +3,14 @@ using System.Text.Json.Nodes;
 namespace MemTrace.Hosting.Tests;
 
 /// <summary>The memory that no total has: the rest of the heap, and what is outside it.</summary>
-/// <remarks>The host's timer is too slow to run, so each test calls the monitors. Other tests would change the live heap.</remarks>
-[CollectionDefinition(nameof(ProcessMemoryTests), DisableParallelization = true)]
-[Collection(nameof(ProcessMemoryTests))]
+/// <remarks>The host's timer is too slow to run, so each test calls the monitors.</remarks>
 public sealed class ProcessMemoryTests : HostTest
 {
     private const long MB = 1_000_000;
 
     private readonly List<byte[]> _outside = [];
 
-    [Theory]
+    [Theory, LongTest, OwnProcess]
     [InlineData(true)]
     [InlineData(false)]
     public async Task HeapThatStaysUnseen_IsLoggedOnce_WhenASecondCollectionAgrees(bool mayCollect)
@@ -30,16 +28,13 @@ public sealed class ProcessMemoryTests : HostTest
         Assert.Matches(@"memtrace measure.*WatchAll\(typeof", Assert.Single(Warnings("HeapUnseen")));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task BurstsThatCollectionsMeet_AreNotCalledUnseen()
     {
-        // The services must also hold more than three times what the test's process has beside them.
         var inbox = new Queue<byte[]>();
-        long usual = GC.GetTotalMemory(forceFullCollection: true);
-        Builder.Services.AddSingleton(inbox).AddSingleton(new List<byte[]> { new byte[4 * usual] });
+        Builder.Services.AddSingleton(inbox);
         await StartAsync("WatchesServices=true SampleInterval=01:00:00");
         App.Services.GetRequiredService<Queue<byte[]>>();
-        App.Services.GetRequiredService<List<byte[]>>();
 
         await UntilAsync(() => IsBurstNoticeable());
         Look();
@@ -52,7 +47,7 @@ public sealed class ProcessMemoryTests : HostTest
         bool IsBurstNoticeable()
         {
             Root.Measure();
-            inbox.Enqueue(new byte[usual + 40 * MB]);
+            inbox.Enqueue(new byte[40 * MB]);
             GC.Collect();
             inbox.Clear();
             Root.Measure();
@@ -109,7 +104,7 @@ public sealed class ProcessMemoryTests : HostTest
         Assert.Empty(Warnings("NativeMemoryGrowing"));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task Report_DividesTheWholeProcess()
     {
         Builder.Services.AddSingleton<Outbox>();
@@ -122,7 +117,7 @@ public sealed class ProcessMemoryTests : HostTest
 
         JsonNode process = report["process"]!;
         Assert.Equal((long)report["recount"]!["heldBytes"]!, (long)process["heldBytes"]!);
-        Assert.InRange((long)process["otherLiveBytes"]!, 20 * MB, GC.GetTotalMemory(false) - 10 * MB);
+        Assert.InRange((long)process["otherLiveBytes"]!, 20 * MB, OwnHeap.GetTotalMemory(false) - 10 * MB);
         Assert.All(process.AsObject(), part => Assert.True((long)part.Value! >= 0));
     }
 

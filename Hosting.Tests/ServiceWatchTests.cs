@@ -27,7 +27,7 @@ public sealed class ServiceWatchTests : HostTest
         Assert.Same(withoutRows, withoutRows.OrRowsOf(earlier));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task WithoutTheOption_HoldersAreReadOnlyForThePage_AndAreInNoTotal()
     {
         await StartAsync("TraceLimit=1MiB");
@@ -36,10 +36,9 @@ public sealed class ServiceWatchTests : HostTest
         App.Services.GetRequiredService<MemoryHistory>().Record();
         Assert.Null(App.Services.GetRequiredService<HolderReader>().Recent);
 
-        // A reading gives up while other tests fill the heap.
-        JsonNode recount = null!;
-        await UntilAsync(async () => !(bool)(recount = (await ReportAsync())["recount"]!)["isIncomplete"]!);
+        JsonNode recount = (await ReportAsync())["recount"]!;
 
+        Assert.False((bool)recount["isIncomplete"]!);
         Assert.Equal(
             ("Outbox._unsent", false),
             ((string?)recount["holders"]![0]!["name"], (bool)recount["isInTotal"]!)
@@ -136,7 +135,7 @@ public sealed class ServiceWatchTests : HostTest
         Assert.Equal(("await in Outbox.HoldAsync", Size), (first.Name, first.BufferBytes));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task Report_HasTheHolders_TheirGrowth_AndWhatIsOutside()
     {
         DateTimeOffset startedAt = DateTimeOffset.UtcNow;

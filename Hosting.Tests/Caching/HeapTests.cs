@@ -3,12 +3,9 @@ using Microsoft.Extensions.Primitives;
 
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>These read the size of the heap, which other tests would disturb.</summary>
-[CollectionDefinition(nameof(HeapTests), DisableParallelization = true)]
-[Collection(nameof(HeapTests))]
 public sealed class HeapTests : CacheTest
 {
-    [Theory, LongTest]
+    [Theory, LongTest, OwnProcess]
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]
@@ -17,14 +14,14 @@ public sealed class HeapTests : CacheTest
         using var source = new CancellationTokenSource();
         Cache.Set("first", 0);
 
-        // What an earlier test has left may be freed during one of the batches. A wrong constant shows in all of them.
+        // A table may grow during one of the batches. A wrong constant shows in all of them.
         double median = Enumerable.Range(0, 5).Select(HeapToTraceRatioOf).Order().ElementAt(2);
 
         Assert.InRange(median, 0.92, 1.05);
 
         double HeapToTraceRatioOf(int batch)
         {
-            (double heap, long traced) = (GC.GetTotalMemory(forceFullCollection: true), Root.TotalBytes);
+            (double heap, long traced) = (OwnHeap.GetTotalMemory(forceFullCollection: true), Root.TotalBytes);
             for (int key = 0; key < 10_000; key++)
             {
                 using ICacheEntry entry = ((IMemoryCache)Cache).CreateEntry($"user:{batch}:{key}").SetValue(key);
@@ -34,7 +31,7 @@ public sealed class HeapTests : CacheTest
                     entry.AddExpirationToken(new CancellationChangeToken(source.Token));
             }
 
-            return (GC.GetTotalMemory(forceFullCollection: true) - heap) / (Root.TotalBytes - traced);
+            return (OwnHeap.GetTotalMemory(forceFullCollection: true) - heap) / (Root.TotalBytes - traced);
         }
     }
 

@@ -1,13 +1,10 @@
 using System.Runtime.CompilerServices;
-using MemTrace.Tests.Proofs;
 
 namespace MemTrace.Tests.Heap;
 
-/// <summary>Other tests' full collections would move the objects.</summary>
-[Collection(AloneCollection.Name)]
 public sealed class AddressMarksTests
 {
-    [Fact]
+    [Fact, OwnProcess]
     public void SmallestNeighbors_OnManyPages_EachHaveTheirOwnMark()
     {
         object[] objects = OldObjects(100_000);
@@ -19,7 +16,7 @@ public sealed class AddressMarksTests
         Assert.False(marks.MayHaveMoved());
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void LargePinnedAndFrozenObjects_AreOldAtOnce_AndOthersAreNot()
     {
         object[] objects = [new byte[100_000], GC.AllocateArray<byte>(1, pinned: true), "a literal", typeof(int)];
@@ -31,12 +28,17 @@ public sealed class AddressMarksTests
         Assert.False(AddressMarks.IsOld(new object()));
     }
 
-    [Theory]
+    [Theory, OwnProcess]
     [InlineData(0)]
     [InlineData(1)]
     public void YoungCollection_KeepsTheMarksValid(int generation)
     {
+        // In a tiny generation 2, the collector would turn the young collection into a full one.
+        byte[][] ballast = [.. Enumerable.Range(0, 100).Select(_ => new byte[80_000])];
         object[] objects = OldObjects(10_000);
+
+        // Only a collection after their promotion gives that generation room by its size.
+        GC.Collect();
         var marks = new AddressMarks();
         Assert.Equal(objects.Length, objects.Count(marks.Add));
 
@@ -44,9 +46,10 @@ public sealed class AddressMarksTests
 
         Assert.False(marks.MayHaveMoved());
         Assert.Equal(0, objects.Count(marks.Add));
+        GC.KeepAlive(ballast);
     }
 
-    [Theory]
+    [Theory, OwnProcess]
     [InlineData(true)]
     [InlineData(false)]
     public void BlockingFullCollection_IsReported_UntilTheMarksAreCleared(bool compacts)
@@ -61,7 +64,7 @@ public sealed class AddressMarksTests
         Assert.False(marks.MayHaveMoved());
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void Clear_ForgetsAllMarks_AndReusesTheirPages()
     {
         object[] objects = OldObjects(100_000);

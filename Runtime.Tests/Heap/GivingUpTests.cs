@@ -1,11 +1,9 @@
 using MemTrace.Tests.Measuring;
-using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Heap;
 
 /// <summary>A reading gives up before it costs much memory, and a recount never does.</summary>
-[Collection(AloneCollection.Name)]
 public sealed class GivingUpTests : MeasuringTest
 {
     private const int PageBytes = 20_000;
@@ -14,7 +12,9 @@ public sealed class GivingUpTests : MeasuringTest
 
     public static TheoryData<bool> Kinds => [true, false];
 
-    [Theory, MemberData(nameof(Kinds))]
+    public static TheoryData<string> Shapes => [.. LongTests.Sample(LargeShapes.All.Keys)];
+
+    [Theory, MemberData(nameof(Kinds)), OwnProcess]
     public void HeapThatGrowsDuringAReading_LeavesTheLastTotal_UntilOneSucceeds(bool watchesAll)
     {
         object?[] pages = Pages(5000);
@@ -40,7 +40,7 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive(pages);
     }
 
-    [Theory]
+    [Theory, OwnProcess]
     [InlineData(20_000, true)]
     [InlineData(20_000_000, false)]
     public void Reading_TakesAtMostHalfOfTheRoomThatIsLeft(long roomBytes, bool givesUp)
@@ -96,7 +96,7 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive((pages, items));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void FirstReadingThatGivesUp_HasNoRows_AndDoesNotPassForZero()
     {
         object?[] pages = Pages(8000);
@@ -111,7 +111,7 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive(pages);
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void SmallField_IsRead_HoweverTheRestOfTheHeapGrows()
     {
         Register(Pages(500), watchesAll: false);
@@ -122,7 +122,7 @@ public sealed class GivingUpTests : MeasuringTest
         Assert.Equal((null, 10), (Root.FindIncompleteReason(), Root.TotalBytes / 1_000_000));
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void Recount_NeverGivesUp()
     {
         object?[] pages = Pages(5000);
@@ -134,7 +134,7 @@ public sealed class GivingUpTests : MeasuringTest
         Assert.Equal((false, recount.HeldBytes), (recount.IsIncomplete, recount.CountedBytes));
     }
 
-    [Theory, MemberData(nameof(Kinds))]
+    [Theory, MemberData(nameof(Kinds)), LongTest, OwnProcess]
     public void BesideFullCollections_AReadingGivesUp_WithinItsMemory(bool watchesAll)
     {
         object[] items = AddressMarksTests.OldObjects(1_000_000);
@@ -148,11 +148,11 @@ public sealed class GivingUpTests : MeasuringTest
         Assert.Equal(24 + 32L * items.Length, Root.Recount([items]).HeldBytes);
     }
 
-    [Theory, MemberData(nameof(Kinds))]
+    [Theory, MemberData(nameof(Kinds)), OwnProcess]
     public void QuietProgram_IsReadWhole_AlsoIfAllItsObjectsAreYoung(bool watchesAll)
     {
         const int Count = 2_000_000;
-        Assert.True(GC.TryStartNoGCRegion(150_000_000));
+        Assert.True(OwnHeap.TryStartNoGCRegion(150_000_000));
         object[] items = new object[Count];
         for (int at = 0; at < Count; at++)
             items[at] = new object();
@@ -167,11 +167,7 @@ public sealed class GivingUpTests : MeasuringTest
         GC.KeepAlive(items);
     }
 
-    [Theory]
-    [InlineData("methods that await each other")]
-    [InlineData("methods that await one task")]
-    [InlineData("list with payloads")]
-    [InlineData("random graph")]
+    [Theory, MemberData(nameof(Shapes)), OwnProcess]
     public void QuietProgram_IsReadWhole_WhateverItsShape(string shape)
     {
         object root = LargeShapes.All[shape](LongTests.AreEnabled ? 1_000_000 : 200_000);
@@ -232,7 +228,7 @@ public sealed class GivingUpTests : MeasuringTest
         return pages;
     }
 
-    // More than a tenth of any heap that the other tests leave behind.
+    // More than a tenth of the heap of any of these tests.
     private void GrowTheHeap()
     {
         for (long bytes = 0; bytes < 80_000_000; bytes += PageBytes)

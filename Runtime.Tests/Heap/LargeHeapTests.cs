@@ -1,13 +1,11 @@
 using MemTrace.Tests.Measuring;
-using MemTrace.Tests.Proofs;
 using static MemTrace.Tests.Heap.AddressMarksTests;
 
 namespace MemTrace.Tests.Heap;
 
-[Collection(AloneCollection.Name)]
 public sealed class LargeHeapTests : MeasuringTest
 {
-    [Theory, LongTest]
+    [Theory, LongTest, OwnProcess]
     [InlineData(WatchKind.Cache, 24 + 32 * 1_100_000)]
     [InlineData(WatchKind.CountedCache, 0)]
     public void CacheOfOverAMillionObjects_IsReadWhole_AndHidesNoHolder(WatchKind kind, long cacheBytes)
@@ -36,7 +34,7 @@ public sealed class LargeHeapTests : MeasuringTest
         Assert.Equal(new Sample(32 + BlockBytes), samples[1]);
     }
 
-    [Fact, LongTest]
+    [Fact, LongTest, OwnProcess]
     public void LongList_TakesLittleScratchMemory()
     {
         const int Links = 1_000_000;
@@ -53,7 +51,7 @@ public sealed class LargeHeapTests : MeasuringTest
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 64L * Links / 20);
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public void BesideCompactingCollections_AReadingEnds_WithTheRightBytes()
     {
         object[] items = OldObjects(3 * HeapWalker.FirstByIdentity);

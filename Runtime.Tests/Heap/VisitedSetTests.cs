@@ -1,10 +1,9 @@
 using System.Runtime.CompilerServices;
-using MemTrace.Tests.Proofs;
 using static MemTrace.Tests.Heap.AddressMarksTests;
 
 namespace MemTrace.Tests.Heap;
 
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class VisitedSetTests : IDisposable
 {
     private const int FirstStage = HeapWalker.FirstByIdentity;

@@ -2,15 +2,14 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using MemTrace.Tests.Proofs;
 
 namespace MemTrace.Tests.Measuring;
 
 /// <summary>Compares watched bytes with what the garbage collector frees.</summary>
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class RealHeapTests : MeasuringTest
 {
-    // Enough that what the test runner allocates meanwhile does not matter.
+    // Enough that what the test itself allocates meanwhile does not matter.
     private const int Elements = 20_000;
 
     private static readonly Dictionary<string, Func<Subject>> s_collections = new()
@@ -43,7 +42,7 @@ public sealed class RealHeapTests : MeasuringTest
 
     private Subject? _subject;
 
-    public static TheoryData<string> Collections => [.. s_collections.Keys];
+    public static TheoryData<string> Collections => [.. LongTests.Sample(s_collections.Keys)];
 
     [Theory]
     [MemberData(nameof(Collections))]
@@ -89,7 +88,7 @@ public sealed class RealHeapTests : MeasuringTest
         GC.Collect();
         GC.WaitForPendingFinalizers();
         GC.Collect();
-        return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
+        return OwnHeap.PromotedBytes;
     }
 
     private static byte[] Item() => new byte[300];

@@ -1,11 +1,9 @@
 using System.Runtime.CompilerServices;
-using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Measuring;
 
-[Collection(AloneCollection.Name)]
 public sealed class WeakCallTests : MeasuringTest
 {
     private static readonly Dictionary<string, Func<Owner, Func<Owner, long>>> s_capturing = new()
@@ -27,7 +25,7 @@ public sealed class WeakCallTests : MeasuringTest
         static Func<T, long> Generic<T>() => static _ => 1;
     }
 
-    [Theory]
+    [Theory, OwnProcess]
     [MemberData(nameof(CapturingFunctions))]
     public void FunctionThatCapturesItsOwner_DoesNotKeepItAlive(string function)
     {

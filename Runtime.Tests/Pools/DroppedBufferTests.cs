@@ -1,13 +1,11 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
-using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Support;
 using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
 
 namespace MemTrace.Tests.Pools;
 
-/// <summary>The collections of other tests would disturb these.</summary>
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class DroppedBufferTests
 {
     private readonly MemoryTrace _root = new("dropping-root");

@@ -27,7 +27,7 @@ public sealed class ContainerTests : IDisposable
 
         Assert.Equal((MemoryPressureLevel.High, 0), (pressure.Check(), cache.EvictableBytes));
         Assert.Equal([MemoryMeasureKind.Heap, MemoryMeasureKind.Container], pressure.Measures.Select(one => one.Kind));
-        Assert.True(pressure.MustReject(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes));
+        Assert.True(pressure.MustReject(new GarbageCollectorMemoryUsage().Read().LimitBytes));
     }
 
     [Theory]

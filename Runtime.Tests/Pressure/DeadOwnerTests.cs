@@ -1,12 +1,11 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Tests.Eviction;
 using MemTrace.Tests.Measuring;
-using MemTrace.Tests.Proofs;
 
 namespace MemTrace.Tests.Pressure;
 
 /// <summary>Measured bytes under a limit of 100 blocks. The tests count the process's full collections.</summary>
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class DeadOwnerTests : MeasuringTest
 {
     private readonly List<byte[][]> _owners = [];
@@ -123,7 +122,7 @@ public sealed class DeadOwnerTests : MeasuringTest
     {
         MemoryPressure pressure = NewPressure();
         AddOwners(95);
-        Assert.True(GC.TryStartNoGCRegion(16_000_000));
+        Assert.True(OwnHeap.TryStartNoGCRegion(16_000_000));
 
         int collections = CollectionsOf(pressure);
         GC.EndNoGCRegion();
@@ -209,9 +208,9 @@ public sealed class DeadOwnerTests : MeasuringTest
 
     private static int CollectionsOf(MemoryPressure pressure)
     {
-        int before = GC.CollectionCount(GC.MaxGeneration);
+        int before = OwnHeap.FullCollections;
         pressure.Check();
-        return GC.CollectionCount(GC.MaxGeneration) - before;
+        return OwnHeap.FullCollections - before;
     }
 
     private MemoryPressure NewPressure(IMemoryUsageSource? source = null, MemoryTrace? trace = null) =>

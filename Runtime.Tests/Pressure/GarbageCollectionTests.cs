@@ -1,12 +1,11 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Tests.Eviction;
-using MemTrace.Tests.Proofs;
 using static MemTrace.Tests.Support.CacheScenario;
 
 namespace MemTrace.Tests.Pressure;
 
-/// <summary>Sources that show freed bytes only after a garbage collection. Other tests' collections would disturb these.</summary>
-[Collection(AloneCollection.Name)]
+/// <summary>Sources that show freed bytes only after a garbage collection.</summary>
+[OwnProcess]
 public sealed class GarbageCollectionTests
 {
     private const int JobBytes = 64 << 20;
@@ -62,25 +61,25 @@ public sealed class GarbageCollectionTests
     {
         var pressure = new MemoryPressure(_source, new MemoryPressureOptions { RequestsCollections = requests });
         GC.Collect();
-        int before = GC.CollectionCount(GC.MaxGeneration);
+        int before = OwnHeap.FullCollections;
 
         pressure.Check();
 
-        Assert.Equal(collections, GC.CollectionCount(GC.MaxGeneration) - before);
+        Assert.Equal(collections, OwnHeap.FullCollections - before);
     }
 
     [Fact]
     public void ChecksThatFollowEachOther_DoNotEachStartACollection()
     {
         const int Checks = 100;
-        var pressure = new MemoryPressure(_source);
+        var pressure = new MemoryPressure(_source, options: null, ManagedHeap.Instance, clock: () => 0);
         GC.Collect();
-        int before = GC.CollectionCount(GC.MaxGeneration);
+        int before = OwnHeap.FullCollections;
 
         for (int check = 0; check < Checks; check++)
             pressure.Check();
 
-        Assert.InRange(GC.CollectionCount(GC.MaxGeneration) - before, 1, 10);
+        Assert.InRange(OwnHeap.FullCollections - before, 1, 10);
     }
 
     [Theory]
@@ -89,7 +88,7 @@ public sealed class GarbageCollectionTests
     public void FullHeap_IsEvictedOnlyIfItIsAlive(bool isAlive)
     {
         var cache = new UserCache(new MemoryTrace("store"), 1000);
-        long heap = GC.GetTotalMemory(forceFullCollection: true);
+        long heap = OwnHeap.GetTotalMemory(forceFullCollection: true);
         var options = new MemoryPressureOptions
         {
             LimitBytes = heap + JobBytes / 2,

@@ -1,9 +1,8 @@
 using System.Runtime.InteropServices;
-using MemTrace.Tests.Proofs;
 
 namespace MemTrace.Tests.Pressure;
 
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class HeapUsageTests
 {
     private const int PageBytes = 4096;

@@ -105,17 +105,15 @@ public sealed class MemoryPressureTests
         using var first = Filled(100);
         using var second = Filled(90);
         var source = new LaggingSource(100_000);
-        var pressure = new MemoryPressure(source, new MemoryPressureOptions { LimitBytes = 100_000, LowMark = 0.7 });
+        var pressure = new MemoryPressure(source, new MemoryPressureOptions { LimitBytes = 100_000, LowMark = 0.7, RequestsCollections = false }, new Support.SimulatedHeap(), clock: () => 0);
         pressure.Register(first);
         pressure.Register(second);
         pressure.Check();
         Assert.Equal(1, pressure.Evictions);
-        var collections = GC.CollectionCount(GC.MaxGeneration);
 
         pressure.Check();
 
-        // A full collection in between is the one thing after which the reading would count again.
-        if (GC.CollectionCount(GC.MaxGeneration) == collections) Assert.Equal((1, 90), (pressure.Evictions, second.Count));
+        Assert.Equal((1, 90), (pressure.Evictions, second.Count));
     }
 
     [Fact]
@@ -206,7 +204,7 @@ public sealed class MemoryPressureTests
         Assert.Contains("-6", Assert.Throws<ArgumentOutOfRangeException>(() => Over(10).MustReject(-6)).Message);
     }
 
-    private MemoryPressure Over(long limit, MemoryPressureOptions? options = null) => new(new TraceMemoryUsage(_root, limit), options, ManagedHeap.Instance, clock: () => 0);
+    private MemoryPressure Over(long limit, MemoryPressureOptions? options = null) => new(new TraceMemoryUsage(_root, limit), options, new Support.SimulatedHeap(), clock: () => 0);
 
     private EntryCache Filled(int count)
     {

@@ -44,7 +44,9 @@ public sealed class MemorySizeTests
     [Fact]
     public void Percentage_WithoutAContainerLimit_IsOfTheAvailableMemory()
     {
+#pragma warning disable RS0030 // No test changes the available memory.
         long half = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2;
+#pragma warning restore RS0030
 
         Assert.Equal(half, MemorySize.Parse("50%", () => long.MaxValue));
         Assert.Equal(

@@ -1,3 +1,4 @@
+using MemTrace.Tests.Support;
 using static MemTrace.Tests.Support.CacheScenario;
 using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
 
@@ -11,7 +12,7 @@ public sealed class UsageSourceTests
     [Fact]
     public void UnreadableSource_LetsWritesGoOn_UpToTheLimitBetweenTwoChecks()
     {
-        var pressure = new MemoryPressure(_source, new() { LimitBytes = 100 }, ManagedHeap.Instance, clock: () => 0);
+        var pressure = new MemoryPressure(_source, new() { LimitBytes = 100 }, new SimulatedHeap(), clock: () => 0);
 
         for (int check = 0; check < 3; check++)
         {

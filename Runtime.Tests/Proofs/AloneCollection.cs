@@ -1,6 +1,6 @@
 namespace MemTrace.Tests.Proofs;
 
-/// <summary>Tests that measure the whole process, and so run while no other test does.</summary>
+/// <summary>Tests that run while no other test does: they use the default trace or all meters, or their program needs the processors.</summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class AloneCollection
 {

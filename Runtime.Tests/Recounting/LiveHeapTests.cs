@@ -1,10 +1,9 @@
 using MemTrace.Tests.Measuring;
-using MemTrace.Tests.Proofs;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>What is outside the roots comes from one collection and the readings around it.</summary>
-[Collection(AloneCollection.Name)]
+[OwnProcess]
 public sealed class LiveHeapTests : MeasuringTest
 {
     private const int Size = 50_000_000;
