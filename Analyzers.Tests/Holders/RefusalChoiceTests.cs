@@ -38,7 +38,10 @@ public sealed class RefusalChoiceTests
         ]);
 
         Assert.Empty(await WarningsAsync(code.Replace("GRANTED", value).Replace("REFUSED", "null")));
-        Assert.Equal(["MT1010"], await WarningsAsync(code.Replace("GRANTED", "null").Replace("REFUSED", value)));
+
+        // A granted count for bytes that are not kept is never subtracted.
+        var swapped = await WarningsAsync(code.Replace("GRANTED", "null").Replace("REFUSED", value));
+        Assert.Equal(["MT1010", "MT2001"], swapped.Order());
         Assert.Equal(["MT1010"], await WarningsAsync(code.Replace("GRANTED", value).Replace("REFUSED", value)));
 
         T Pick<T>(T[] choices) => choices[random.Next(choices.Length)];

@@ -43,7 +43,14 @@ public sealed class WrappedBytesTests
     [
         new("STORE", IsEnough: false),
         new("trace.Add(1);\nSTORE", IsEnough: false),
-        new("trace.TryAdd(bytes.Length);\nSTORE", IsEnough: false),
+        new("trace.TryAdd(bytes.Length);\nSTORE", IsEnough: false) { NeedsLastingHolder = true },
+        new(
+            "bool isCounted = trace.TryAdd(bytes.Length);\ntry {\nSTORE\n} finally { if (isCounted) trace.Subtract(bytes.Length); }",
+            IsEnough: false
+        )
+        {
+            NeedsBriefHolder = true,
+        },
         new("trace.TryReserve(bytes.Length, out var room);\nusing (room) {\nSTORE\n}", IsEnough: false),
         new("if (!trace.TryReserve(bytes.Length, out var room) && id > 0) return;\nusing (room) {\nSTORE\n}", false),
         new("using (await trace.ReserveAsync(bytes.Length)) { }\nSTORE", IsEnough: false) { NeedsLastingHolder = true },

@@ -39,6 +39,14 @@ internal static class ProgramCoverage
         "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",
     ];
 
+    /// <summary>The programs with a fault in an amount, whose places are all clean by themselves.</summary>
+    private static readonly string[] s_withFaultAtNoPlace =
+    [
+        "Borrows/Callees/OtherTypeLosesItsCopyOfPayload.Correct",
+        "Borrows/Callees/OtherTypeLosesItsCopyOfPayload.Faulty",
+        "Calls/HelpersCheckedAlone/SendLoopWithRetries.Faulty",
+    ];
+
     /// <param name="program">The program.</param>
     /// <param name="compilation">Its compilation, which has no errors.</param>
     /// <param name="options">Its settings.</param>
@@ -83,7 +91,7 @@ internal static class ProgramCoverage
         if (expected.All(comment => comment.StartsWith("MT5001", StringComparison.Ordinal)))
             Assert.DoesNotContain(PlaceVerdict.Faulty, verdicts);
         if (verdicts.Count > 0 && expected.Any(comment => s_copyRules.Any(comment.StartsWith)))
-            Assert.Contains(PlaceVerdict.Faulty, verdicts);
+            Assert.NotEqual(s_withFaultAtNoPlace.Contains(program.Name), verdicts.Contains(PlaceVerdict.Faulty));
         if (verdicts.Count > 0 && expected.Any(comment => comment.StartsWith("MT5001", StringComparison.Ordinal)))
             Assert.Equal(
                 s_withDoubtAboutNoPlace.Contains(program.Name),

@@ -67,11 +67,14 @@ internal sealed class MemoryContracts
         HasReports = marked.Any(static one => one.Item2.Reports || one.Item2.Counts || one.Item2.Parameters.Any(static parameter => parameter.Owns is { Portion: not MemoryPortion.None }));
         AmountNames = MarkedMembers.AmountNames(marked);
         _returned = MarkedMembers.Returned(marked);
-        HasLenders = markedMembers.Any(HasExactBorrow);
+        HasTraces = markedMembers.OfType<IMethodSymbol>().Any(ReportsNumber);
+        HasLenders = markedMembers.Any(member => HasExactBorrow(member) || MayOweBorrow(member));
         _rented = MarkedMembers.Rented(marked);
         _annotatedNames = new(() =>
         {
             var names = MarkedMembers.Names(marked, source.Names, member => HasExactBorrow(member) && IsOfCache(member));
+            foreach (var lender in markedMembers.Where(MayOweBorrow).Select(MemberNames.KeyOf).OfType<string>())
+                names.Add(lender, MentionRole.Lender);
             return (checksPools ? MemoryOwners.AddNames(names, compilation) : names).Complete(compilation);
         });
     }
@@ -84,6 +87,9 @@ internal sealed class MemoryContracts
 
     /// <summary>Some member reports, or takes over a report. Not so where only buffer pools are annotated.</summary>
     public bool HasReports { get; }
+
+    /// <summary>Some method reports a number, as a trace or a budget does.</summary>
+    public bool HasTraces { get; }
 
     /// <inheritdoc cref="ProjectAnnotations.ChecksPools"/>
     public bool ChecksPools { get; }
@@ -153,7 +159,7 @@ internal sealed class MemoryContracts
         (member is IMethodSymbol { IsExtensionMethod: true, Parameters: [var receiver, ..] } ? receiver.Type : member.IsStatic ? null : member.ContainingType)?.OriginalDefinition is not { } type
         || !(_returned.Contains(type) || _single.Contains(type));
 
-    /// <summary>Whether a cache lends with <c>GrowingOnly</c>. Such a borrow is left to the holder analysis: the path engine never starts it.</summary>
+    /// <summary>Whether a cache lends with <c>GrowingOnly</c>. The path engine checks only the amounts that are read from such a borrow.</summary>
     /// <param name="member">A method, accessor or property.</param>
     /// <param name="parameter">The ordinal of an <c>out</c> parameter, or -1 for the result.</param>
     public bool LendsGrowingOnly(ISymbol member, int parameter = -1) =>
@@ -163,6 +169,10 @@ internal sealed class MemoryContracts
     /// <inheritdoc cref="LendsGrowingOnly"/>
     public bool LendsExactly(ISymbol member, int parameter = -1) =>
         (parameter < 0 ? For(member).Lends : For(member).Parameter(parameter).Lends) && !LendsGrowingOnly(member, parameter);
+
+    /// <summary>Whether a parameter of the method reports a number.</summary>
+    public bool ReportsNumber(IMethodSymbol method) =>
+        method.Parameters.Any(parameter => NumericTypes.IsNumeric(parameter.Type) && For(method).Parameter(parameter.Ordinal).Reports is not null);
 
     /// <summary>Whether a trace has a method that releases a number.</summary>
     public bool SubtractsNumbers(ITypeSymbol trace) => trace.GetMembers().OfType<IMethodSymbol>().Where(MayBeMarked).Any(method =>
@@ -221,6 +231,8 @@ internal sealed class MemoryContracts
     public bool MayBeMarked(string name) => _names.Contains(name) || _annotations.MayName(name);
 
     private bool HasExactBorrow(ISymbol member) => Enumerable.Range(-1, For(member).Parameters.Length + 1).Any(parameter => LendsExactly(member, parameter));
+
+    private bool MayOweBorrow(ISymbol member) => HasTraces && Enumerable.Range(-1, For(member).Parameters.Length + 1).Any(parameter => LendsGrowingOnly(member, parameter));
 
     private static ISymbol PropertyOrSelf(ISymbol member) => (member as IMethodSymbol)?.AssociatedSymbol ?? member;
 

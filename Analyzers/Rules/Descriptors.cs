@@ -130,8 +130,8 @@ internal static class Descriptors
 
     public static readonly DiagnosticDescriptor MT3005UnmentionedReport = Create(
         "MT3005", RuleCategory.Contracts, "Member reports a parameter that its contract does not mention",
-        "Parameter {0} is counted but lacks [ReportsMemory]{1}. Add the attribute so that callers do not count it again{2}.",
-        "Callers cannot see that the member counts its argument, so they must count it too. The bytes are then counted twice.");
+        "Parameter {0} is {1}. Add the attribute so that {2}{3}.",
+        "Callers cannot see that the member counts its argument, so they must count it too. The bytes are then counted twice. A subtraction that callers cannot see is not checked.");
 
     public static readonly DiagnosticDescriptor MT3006SizeLeavesOutBuffer = Create(
         "MT3006", RuleCategory.Contracts, "Size leaves out a buffer",

@@ -49,6 +49,9 @@ internal sealed record Finding(
     /// <summary>The copy is a plain .NET value, such as an array or a string. Code counts it by its length.</summary>
     public bool IsPlain { get; init; }
 
+    /// <summary>The copy has no release of its own. Its size has to be subtracted.</summary>
+    public bool OwesOnlyNumber { get; init; }
+
     /// <summary>The diagnostic stands where a field or collection loses the copy.</summary>
     public bool IsAtRemoval { get; init; }
 

@@ -22,6 +22,7 @@ internal static class FindingBuilder
         var (site, source, example) = ((SourceSite)verdict.Site, verdict.Origin?.Source, verdict.Example);
         var variable =
             source is { Kind: not AcquisitionKind.Call } ? source.Name
+            : source is { Loan: Loan.Charge, Site: SourceSite amount } ? PathWords.Short(AmountIn(amount.Node))
             : verdict.Report is null ? verdict.Variable
             : site.Tree.GetText().ToString(site.Span);
         var portion = (MemoryPortion)(example?.Portion ?? Portion.All);
@@ -45,6 +46,8 @@ internal static class FindingBuilder
             SubjectKind = KindOf(verdict),
             CopiedFrom = example?.Copy.CopiedFrom,
             IsPlain = example?.Copy.Layout is CopyLayout { IsPlain: true },
+            OwesOnlyNumber =
+                example?.Copy is { Layout.IsPlain: true } or { NeedsRelease: true, Layout.NeedsRelease: false },
             IsAtRemoval = example?.Copy.RemovedAt == site,
             ProjectWithoutAttributes =
                 (keeper ?? method)?.ContainingAssembly is { } project && !project.HasMemoryAttributes()
@@ -53,10 +56,20 @@ internal static class FindingBuilder
             IsInferredOwner = source?.IsInferred == true,
             IsContent = IsAboutContent(verdict),
             Amount = verdict.Kind == FindingKind.WrongAmount ? AmountWords(site.Node) : null,
-            NeedsSubtraction = example?.Copy.Has(AmountFlags.NeedsNumber) == true,
+            NeedsSubtraction = verdict.IsAboutRelease || example?.Copy.Has(AmountFlags.NeedsNumber) == true,
         };
         return Reworded(finding, verdict, method);
     }
+
+    /// <summary>The site of a counter's update is the whole assignment, or the call of <c>Interlocked</c>.</summary>
+    private static SyntaxNode AmountIn(SyntaxNode addition) =>
+        addition switch
+        {
+            AssignmentExpressionSyntax assignment => assignment.Right,
+            InvocationExpressionSyntax { ArgumentList.Arguments: [{ RefKindKeyword.Text: "ref" }, var amount] } =>
+                amount.Expression,
+            _ => addition,
+        };
 
     /// <summary>An amount that a helper computes is shown at the call of that helper.</summary>
     private static string AmountWords(SyntaxNode code) =>

@@ -41,7 +41,7 @@ internal static class FindingMessage
             finding,
             Copy(finding) + " is counted but",
             $"Count it with '{calls.Report}' in place of the number, and release it with 'using' or '{calls.Dispose}'"),
-        FindingKind.NotReleasedOnEveryPath when finding.IsPlain =>
+        FindingKind.NotReleasedOnEveryPath when finding.OwesOnlyNumber =>
             Loss(finding, Copy(finding) + " is counted but", "Subtract the amount that was added, on every path"),
         FindingKind.NeverReported => Loss(finding, CopyWithVerb(finding), $"Count the copy {(WithReport(finding) is { Length: > 0 } call ? call.TrimStart() : "in the memory trace")}, or transfer its ownership"),
         FindingKind.NotReportedOnEveryPath => Loss(finding, CopyWithVerb(finding), $"Count the copy{WithReport(finding)} on every path, for example right after it is made"),
@@ -51,6 +51,7 @@ internal static class FindingMessage
             $"Release {(finding.SubjectKind == SubjectKind.Buffer ? "it" : "the copy")}{WithDispose(finding)} on every path, or transfer its ownership"),
         FindingKind.NotReleasedOnException when finding.SubjectKind == SubjectKind.Counter =>
             [$"The bytes in {Quoted(finding.Subject)} are", Reason(finding), "Correct the counter in a 'catch' or 'finally' block"],
+        FindingKind.NotReleasedOnException when finding.OwesOnlyNumber => [Copy(finding) + " is", Reason(finding), "Subtract the amount in a 'finally' block"],
         FindingKind.NotReleasedOnException => [Copy(finding) + " is", Reason(finding), $"Release the {Noun(finding)} with 'using' or in a 'finally' block"],
         FindingKind.BorrowKept => finding.SubjectKind switch
         {
@@ -70,7 +71,8 @@ internal static class FindingMessage
         FindingKind.CounterMismatch => [Quoted(finding.Subject), Reason(finding)],
         FindingKind.Undecided => [Copy(finding), Reason(finding), Remedies.For(finding.Remedy)],
         FindingKind.UnmarkedHandOut => [Quoted(finding.Subject), Noun(finding) + From(finding), Reason(finding), MissingPackage(finding)],
-        FindingKind.UnmentionedReport => [Quoted(finding.Subject), Reason(finding), MissingPackage(finding)],
+        FindingKind.UnmentionedReport when finding.NeedsSubtraction => [Quoted(finding.Subject), "subtracted but lacks [ReleasesMemory]", "the releases of its callers are checked", MissingPackage(finding)],
+        FindingKind.UnmentionedReport => [Quoted(finding.Subject), "counted but lacks [ReportsMemory]" + Reason(finding), "callers do not count it again", MissingPackage(finding)],
         FindingKind.ContractNotKept => BrokenContract(finding),
         _ => [CopyWithVerb(finding), Reason(finding)],
     };

@@ -61,6 +61,8 @@ public class FlowTableTests
 
         public bool MayHoldCopies(Field field) => false;
 
+        public bool MayMeasureObject(Instruction read) => false;
+
         public bool IsOwned(Field field) => false;
 
         public bool IsOwner(IrType type) => false;

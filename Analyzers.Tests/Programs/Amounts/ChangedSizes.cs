@@ -91,6 +91,7 @@ namespace OwnChangingMember_SizeReadLast.Correct
                 buffer.Append(line);
             long size = buffer.Bytes;
             trace.Add(size);
+            trace.Subtract(size);
         }
     }
 }
@@ -121,6 +122,7 @@ namespace OwnChangingMember_SizeStale.Faulty
             foreach (var line in lines)
                 buffer.Append(line);
             trace.Add(size); // MT1005
+            trace.Subtract(size);
         }
     }
 }
@@ -147,6 +149,7 @@ namespace ExtendedByRead_SizeReadAfter.Correct
             roll.Extend(read());
             long size = roll.Bytes;
             trace.Add(size);
+            trace.Subtract(size);
         }
     }
 }
@@ -377,6 +380,7 @@ namespace FreshSize_DomainBufferGrows.Correct
             if (log.Length > before)
                 buffer.EnsureCapacity(log.Length);
             trace.Add(buffer.Capacity);
+            trace.Subtract(buffer.Capacity);
         }
     }
 }
@@ -407,6 +411,7 @@ namespace StaleSize_DomainBufferGrows.Faulty
             if (log.Length > before)
                 buffer.EnsureCapacity(log.Length);
             trace.Add(before); // MT1005
+            trace.Subtract(before);
         }
     }
 }

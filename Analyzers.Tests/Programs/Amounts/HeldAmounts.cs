@@ -86,7 +86,7 @@ namespace AmountStaysForAnotherMember.Correct
         public async Task WriteAsync(byte[] frame, bool isUrgent)
         {
             disk.Write(frame);
-            trace.Add(frame.Length);
+            trace.Add(frame.Length); // MT2002
             if (!isUrgent)
                 return;
             await disk.FlushAsync();
@@ -261,7 +261,7 @@ namespace FailedWorkStaysCountedForARetry.Correct
     {
         public async Task SendAsync(byte[] body, Stream peer, Action<byte[]> retry)
         {
-            trace.Add(body.Length);
+            trace.Add(body.Length); // MT2002
             try
             {
                 await peer.WriteAsync(body);

@@ -366,7 +366,7 @@ namespace LengthIsNeverSubtracted.Faulty
     {
         public void Send(Stream peer)
         {
-            var copy = store.Read(); // MT5001
+            var copy = store.Read(); // MT2001
             trace.Add(copy.Length);
             peer.Write(copy);
         }

@@ -181,7 +181,10 @@ namespace OptionalTrace.Faulty
         {
             var item = new Item(); // MT1002
             if (isLarge)
+            {
                 trace?.Add(item.Size);
+                trace?.Subtract(item.Size);
+            }
         }
     }
 }

@@ -464,6 +464,7 @@ namespace EmptySkipped.Correct
                 total += record.Size;
             }
             trace.Add(total);
+            trace.Subtract(total);
         }
     }
 }
@@ -482,6 +483,7 @@ namespace EmptySkipped.Faulty
                 total += record.Size;
             }
             trace.Add(total);
+            trace.Subtract(total);
         }
     }
 }

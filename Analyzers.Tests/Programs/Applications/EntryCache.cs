@@ -222,6 +222,7 @@ namespace Array_AllRecordsSummed.Correct
             foreach (var entry in entries)
                 bytes += entry.Size;
             trace.Add(bytes);
+            trace.Subtract(bytes);
         }
     }
 }
@@ -246,6 +247,7 @@ namespace Array_RecordsBelowFirstIndexSummed.Faulty
                 if (entry.Index < cache.FirstIndex)
                     bytes += entry.Size;
             trace.Add(bytes);
+            trace.Subtract(bytes);
         }
     }
 }

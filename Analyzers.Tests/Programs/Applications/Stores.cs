@@ -914,9 +914,9 @@ namespace PendingAppendBuffer_CountAdded.Faulty
         {
             lock (_gate)
             {
-                _pending.Add(_source.Collect());
+                _pending.Add(_source.Collect()); // MT1006
                 if (_memory.Low || _pending.Count > 16)
-                    Settle(); // MT5001
+                    Settle();
             }
         }
 

@@ -83,7 +83,7 @@ namespace OtherTypeLosesItsCopyOfPayload.Faulty
         public void Write(LogEntry entry)
         {
             var request = entry.Data.ToArray();
-            trace.Add(request.Length);
+            trace.Add(request.Length); // MT2001
             if (!peer.CanWrite)
                 return;
             peer.Write(request);
@@ -96,7 +96,7 @@ namespace OtherTypeLosesItsCopyOfPayload.Faulty
         public void Run(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                mirror.Write(entry); // MT2001
+                mirror.Write(entry);
         }
     }
 }
@@ -108,7 +108,7 @@ namespace OtherTypeLosesItsCopyOfPayload.Correct
         public void Write(LogEntry entry)
         {
             var request = entry.Data.ToArray();
-            trace.Add(request.Length);
+            trace.Add(request.Length); // MT2002
             peer.Write(request);
             trace.Subtract(request.Length);
         }
@@ -119,7 +119,7 @@ namespace OtherTypeLosesItsCopyOfPayload.Correct
         public void Run(long index)
         {
             if (cache.TryGetEntry(index, out var entry))
-                mirror.Write(entry); // MT2002
+                mirror.Write(entry);
         }
     }
 }

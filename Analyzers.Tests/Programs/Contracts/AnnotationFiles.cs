@@ -177,6 +177,7 @@ namespace AnnotatedConstructor_OfString.Correct
         {
             var key = new string(chars);
             trace.Add(key.Length);
+            trace.Subtract(key.Length);
         }
     }
 }

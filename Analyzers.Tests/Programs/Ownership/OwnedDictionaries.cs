@@ -85,7 +85,7 @@ namespace ConcurrentDictionary_GetOrAddLoserDropped.Faulty
         public void Load(Cache cache, long index)
         {
             var batch = cache.Take(); // MT1002
-            var kept = _byIndex.GetOrAdd(index, batch);
+            var kept = _byIndex.GetOrAdd(index, batch); // MT1006
             Sink.Use(kept.Count);
         }
 
@@ -121,7 +121,7 @@ namespace Dictionary_TryAddIgnored.Faulty
         [OwnsMemory]
         private readonly Dictionary<long, Batch> _byIndex = new();
 
-        public void Load(Cache cache, long index) => _byIndex.TryAdd(index, cache.Take()); // MT1002
+        public void Load(Cache cache, long index) => _byIndex.TryAdd(index, cache.Take()); // MT1002, MT1006
 
         public void Dispose()
         {
@@ -277,7 +277,7 @@ namespace TryAdd_RefusedForgotten.Faulty
         public void Keep(Cache cache, long index)
         {
             var batch = cache.Take(); // MT1002
-            batches.TryAdd(index, batch);
+            batches.TryAdd(index, batch); // MT1006
         }
 
         public void Dispose()
@@ -430,7 +430,7 @@ namespace GetOrAdd_LoserForgotten.Faulty
         public long HeadOf(long term)
         {
             var mine = cache.Take(term, term + 1); // MT1002
-            var kept = heads.GetOrAdd(term, mine);
+            var kept = heads.GetOrAdd(term, mine); // MT1006
             return kept.FirstIndex;
         }
 
@@ -560,7 +560,7 @@ namespace OwnedDictionaryTryAdd_LoserDropped.Faulty
         public bool Begin(Cache cache, long region)
         {
             var batch = cache.Take(); // MT1002
-            if (_pending.TryAdd(region, batch))
+            if (_pending.TryAdd(region, batch)) // MT1006
                 return true;
             return false;
         }

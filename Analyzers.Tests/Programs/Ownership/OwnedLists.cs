@@ -148,9 +148,9 @@ namespace ThrowIfDisposed_AfterTake.Faulty
 
         public void Keep()
         {
-            var batch = cache.Take(); // MT1002
+            var batch = cache.Take();
             ObjectDisposedException.ThrowIf(_disposed, this);
-            _kept.Add(batch);
+            _kept.Add(batch); // MT1006
         }
 
         public void Dispose()

@@ -64,7 +64,7 @@ namespace Channel_TryWriteIgnored.Faulty
         public void Load(Cache cache)
         {
             var batch = cache.Take(); // MT1002
-            _channel.Writer.TryWrite(batch);
+            _channel.Writer.TryWrite(batch); // MT1006
         }
 
         public void Dispose()
@@ -351,7 +351,7 @@ namespace ChannelWriterRefuses.Faulty
         public bool Offer(Cache cache, Trace trace)
         {
             var batch = cache.Take(); // MT1002
-            if (_queue.Writer.TryWrite(batch))
+            if (_queue.Writer.TryWrite(batch)) // MT1006
                 return true;
             return false;
         }
@@ -696,7 +696,7 @@ namespace TryWrite_FullChannelLoses.Faulty
         public bool Send(long first, long end)
         {
             var batch = cache.Take(first, end); // MT1002
-            bool queued = outbox.Writer.TryWrite(batch);
+            bool queued = outbox.Writer.TryWrite(batch); // MT1006
             if (!queued)
                 dropped++;
             return queued;

@@ -1528,7 +1528,7 @@ namespace WorkerForwardsOrReleases.Correct
             var second = Channel.CreateUnbounded<CachedEntries>();
             Task filter = FilterAsync(first.Reader, second.Writer),
                 drain = DrainAsync(second.Reader);
-            var batch = cache.CopyRange(1, 9); // MT2002
+            var batch = cache.CopyRange(1, 9);
             trace.Report(batch);
             if (!first.Writer.TryWrite(batch))
                 batch.Dispose();
@@ -1567,7 +1567,7 @@ namespace WorkerForwardsOrReleases.Faulty
             var second = Channel.CreateUnbounded<CachedEntries>();
             Task filter = FilterAsync(first.Reader, second.Writer),
                 drain = DrainAsync(second.Reader);
-            var batch = cache.CopyRange(1, 9); // MT2002
+            var batch = cache.CopyRange(1, 9);
             trace.Report(batch);
             if (!first.Writer.TryWrite(batch))
                 batch.Dispose();

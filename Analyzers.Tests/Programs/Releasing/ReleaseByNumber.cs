@@ -85,6 +85,7 @@ namespace NumberAddedNumberSubtracted.Correct
             var bytes = raws.Bytes;
             mem.Add(bytes);
             var n = raws.N;
+            mem.Sub(bytes);
             return n;
         }
     }

@@ -23,23 +23,6 @@ internal static class Cancellations
             _ => null,
         };
 
-    /// <summary>Whether an <c>await</c> or an <c>await foreach</c> can be canceled, and no <c>catch</c> of its function expects that.</summary>
-    public static bool MayLeaveFunction(IOperation wait)
-    {
-        var awaited = (wait as IAwaitOperation)?.Operation ?? (wait as IForEachLoopOperation)?.Collection;
-        for (
-            var inner = wait;
-            inner is not (null or IAnonymousFunctionOperation or ILocalFunctionOperation);
-            inner = inner.Parent
-        )
-        {
-            if (inner.Parent is ITryOperation attempt && attempt.Body == inner && AreCaughtBy(attempt))
-                return false;
-        }
-
-        return awaited is not null && CanCancel(awaited) == true;
-    }
-
     /// <summary>Whether a <c>try</c> may catch each cancellation in its block.</summary>
     public static bool AreCaughtBy(ITryOperation attempt) =>
         attempt.Catches.Any(clause => MayBeCancellation(clause.ExceptionType) && !ExcludesCancellation(clause.Filter));

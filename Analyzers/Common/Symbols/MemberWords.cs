@@ -17,6 +17,7 @@ internal static class MemberWords
         IMethodSymbol { AssociatedSymbol: { } property } => Of(property),
         IMethodSymbol { MethodKind: MethodKind.UserDefinedOperator } @operator => In(member, "operator " + SyntaxFacts.GetText(SyntaxFacts.GetOperatorKind(@operator.Name))),
         IMethodSymbol { MethodKind: MethodKind.Conversion } conversion => In(member, "operator " + conversion.ReturnType.Name),
+        IPropertySymbol { IsIndexer: true, ContainingType: { Name: "", ContainingType: { } home } } => home.Name + "[]",
         IPropertySymbol { IsIndexer: true } indexer => indexer.ContainingType.Name + "[]",
         // An explicit implementation is named after its interface's member, with all its namespaces.
         _ => In(member, member.Name.Substring(member.Name.LastIndexOf('.') + 1)),

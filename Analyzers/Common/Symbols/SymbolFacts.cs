@@ -53,6 +53,12 @@ internal static class SymbolFacts
         method is { Name: "Close" or "ReleaseHandle", OverriddenMethod: { } overridden }
         && (overridden.IsLibrary() || overridden.IsCloseOverride());
 
+    /// <summary>Where a call has the argument for a parameter. The receiver comes first, also that of an extension block.</summary>
+    public static int ArgumentIndex(this IParameterSymbol parameter) =>
+        parameter.ContainingSymbol is ITypeSymbol
+            ? 0
+            : parameter.Ordinal + (parameter.ContainingSymbol.IsStatic ? 0 : 1);
+
     public static bool IsNested(this IMethodSymbol method) =>
         method.MethodKind is MethodKind.LocalFunction or MethodKind.AnonymousFunction;
 

@@ -18,6 +18,7 @@ internal static class ImplicitUses
         IMethodSymbol constructor when constructor.IsCopying() => "with",
         IMethodSymbol { MethodKind: MethodKind.Constructor, Parameters.IsEmpty: true } when member.ContainingType.AllInterfaces.Any(type => type.SpecialType == SpecialType.System_Collections_IEnumerable) => "this[]",
         IMethodSymbol { IsStatic: true } builder when builder.ReturnType.GetAttributes().Any(a => a is { AttributeClass.Name: "CollectionBuilderAttribute", ConstructorArguments: [_, var name] } && builder.Name.Equals(name.Value)) => "this[]",
+        IPropertySymbol { GetMethod: { } getter } when ExtensionBlocks.Receiver(member) is not null => getter.Name,
         IPropertySymbol { ContainingType.IsRecord: true, DeclaringSyntaxReferences: [var declared] } when declared.GetSyntax() is ParameterSyntax => "Deconstruct",
         _ => null,
     };

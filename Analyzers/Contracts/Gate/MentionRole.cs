@@ -26,4 +26,7 @@ internal enum MentionRole
 
     /// <summary>A type with an annotated constructor. A derived class may call that without a name.</summary>
     Constructor = 64 | Type,
+
+    /// <summary>It lends with <c>GrowingOnly</c>: the body matters for the amounts that it may read from the result.</summary>
+    Lender = 128,
 }

@@ -39,6 +39,8 @@ internal sealed class CounterUsers(
 
     bool IFlowFacts.HasLenders => false;
 
+    bool IFlowFacts.MayMeasureObject(Instruction read) => false;
+
     public CounterUsers With(Dictionary<Field, Field> fields, List<CountedNesting> nestings, List<Field> slots) =>
         new(type, counter, fields, context) { Nestings = nestings, Slots = slots };
 

@@ -26,7 +26,8 @@ internal sealed class SharedTrace(CounterUsers users, LoweringContext context)
         mismatch switch
         {
             { Uncounted: ChangeKind.Inserted, IsOfArgument: true } => OnlySubtracts(users)
-                && UsersAround(context.Index.CallersOf(member).Members).Any(other => other.AddsToTrace()),
+                && UsersAround(member.SelfAndOverridden().SelectMany(called => context.Index.CallersOf(called).Members))
+                    .Any(other => other.AddsToTrace()),
             { Uncounted: ChangeKind.Removed or ChangeKind.Cleared } => context.Callees.TryLower(member) is { } code
                 && UsersAround(new MemberCode(code).Callees.Where(callee => !callee.Parameters.IsEmpty))
                     .Any(OnlySubtracts),

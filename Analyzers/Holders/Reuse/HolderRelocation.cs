@@ -34,9 +34,6 @@ internal sealed class HolderRelocation(FileEdits edits, SymbolMap symbols)
             Verdict = store.Verdict with
             {
                 Evidence = store.Verdict.Evidence is { } evidence ? Move(evidence) : null,
-                OpenCount = store.Verdict.OpenCount is var (addition, skip)
-                    ? new(Move(addition), skip is null ? null : Move(skip))
-                    : null,
                 Counter = store.Verdict.Counter is { } counter ? Move(ContractReader.DefinitionOf(counter)) : null,
             },
             Source = Move(store.Source),

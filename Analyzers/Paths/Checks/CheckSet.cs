@@ -9,6 +9,8 @@ internal sealed class CheckSet
 
     public ReportCheck Reports { get; } = new();
 
+    public ChargeCheck Charges { get; } = new();
+
     public AmountCheck Amounts { get; } = new();
 
     public PlainCopyCheck PlainCopies { get; } = new();
@@ -28,6 +30,9 @@ internal sealed class CheckSet
             new QueueCheck(),
             new ForeignValueCheck(),
             new PlainNumberCheck(),
+            Charges,
+            new OverheadCheck(),
+            new OverlappingCounts(),
             new PayloadCountCheck(),
             new BorrowCheck(),
             new ViewCheck(),

@@ -71,7 +71,11 @@ internal sealed class KeptCopyCheck : Check
             ? []
             : state
                 .Reach(values, entersOwner)
-                .Where(symbol => symbol.Source != SymbolSource.Size && symbol.LeadsToCopy())
+                .Where(symbol =>
+                    symbol.Source != SymbolSource.Size
+                    && symbol.LeadsToCopy()
+                    && !state.ObligationAround(symbol).IsCharge
+                )
                 .Select(symbol => symbol.Copy!);
 }
 

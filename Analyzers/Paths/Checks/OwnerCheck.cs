@@ -270,10 +270,25 @@ internal sealed class OwnerCheck : Check
             if (state[copy].Obligation!.Has(PlaceFlags.Stored))
                 path.Abandon([copy], path.DoubtHere(Remedy.OwnField.For("'Dispose' stores it elsewhere")));
             state.Update(copy, obligation => obligation with { KeptPortion = null });
+            if (IsCountedElement(path, state.ObligationAround(copy)))
+                state.Flag(copy, AmountFlags.NeedsNumber);
             if (state.IsOpen(copy))
                 ContractCheck.Fail(path, copy, ViolationKind.NotDisposed);
         }
     }
+
+    /// <summary>
+    /// The attribute says that a release is due, and the element has none of its own, as a record around an array. Its class releases it by
+    /// a subtraction, and this path has made none.
+    /// </summary>
+    private static bool IsCountedElement(PathRun path, Obligation content) =>
+        content
+            is {
+                Layout: { IsWrapper: true, NeedsRelease: false },
+                Origin.Source: { Portion: Portion.None, IsInferred: false, Layout: ListLayout }
+            }
+        && path.State.Totals == TotalFlags.None
+        && path.Explorer.Options.SubtractsForOtherCalls();
 
     /// <summary>An owner will report and release what it holds. That must not have happened already.</summary>
     private static void CheckKept(PathRun path, Value owner, Boundary boundary, Func<Obligation, bool> isChecked)

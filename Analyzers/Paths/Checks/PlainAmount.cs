@@ -33,6 +33,12 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
         return copies.Aggregate(others, (sum, copy) => sum.Plus(SizeOf(copy)));
     }
 
+    /// <summary>Whether the first subtraction for a copy is known to be less than what was added. Several may add up to that.</summary>
+    public static bool IsOnlyPart(PathRun path, Value subtracted, Obligation copy) =>
+        copy is { LastAmount.Amount: { IsConstant: false } added }
+        && !copy.Has(AmountFlags.PartlySubtracted)
+        && path.Facts.RangeOf(added.Minus(subtracted)).Min > 0;
+
     private Value SizeOf(Symbol copy)
     {
         var share = amount.TermsWhere(symbol => PlainCopies.MeasuredBy(_state, symbol).Contains(copy));
@@ -130,6 +136,13 @@ internal sealed class PlainAmount(PathRun path, Value amount, Accounting how)
             return true;
         if (inputs.Exists(input => input.Field == Field.Count || input.Source == SymbolSource.Size))
             return false;
+
+        // The path may know that it subtracts too little, as after 'charged = Math.Min(charged, limit)'.
+        if (_direction < 0 && IsOnlyPart(path, amount, _state[copy].Obligation!))
+        {
+            _state.Flag(copy, AmountFlags.PartlySubtracted);
+            return false;
+        }
 
         // A test of the length may have chosen the amount, as in 'Math.Max(copy.Length, 64)'. A release may be one of several parts.
         var isLengthTested = Sizes.Measure(path, copy, Portion.All).Terms.Any(size => path.Facts.Mentions(size.Symbol));

@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
-using MemTrace.Analyzers.Paths.Flows;
 using MemTrace.Analyzers.Paths.Ir;
 
 namespace MemTrace.Analyzers.Paths.Checks;
@@ -64,7 +63,7 @@ internal sealed class PlainCopyCheck : Check
             var plain = path
                 .State.CopiesBehind([call.Arguments[i]], entersOwner: false)
                 .FindAll(copy => path.State[copy].Obligation!.Layout.IsPlain);
-            if (plain.Count > 0 && MayTakeOver(path, call.Callee, i))
+            if (plain.Count > 0 && Recipients.MayTakeOver(path, call.Callee, i))
                 plain.ForEach(copy => path.State.Flag(copy, AmountFlags.MayBeTakenOver));
         }
     }
@@ -167,18 +166,6 @@ internal sealed class PlainCopyCheck : Check
 
     private static bool OwesSubtraction(State state, Symbol copy) =>
         state[copy].Obligation!.Layout.IsPlain && state.OwesOnlyNumber(copy);
-
-    /// <summary>Whether code that is not followed may keep or count an argument. A library may give it to a callback later.</summary>
-    private static bool MayTakeOver(PathRun path, Callee callee, int argument) =>
-        callee.Has(CalleeTraits.Stores) || HasKeepingImplementation(path, callee, argument);
-
-    private static bool HasKeepingImplementation(PathRun path, Callee callee, int argument) =>
-        callee.Has(CalleeTraits.Virtual)
-        && !callee.IsLibrary
-        && path.Explorer.Options.Flows is { } flows
-        && callee.Implementations.Any(target =>
-            flows.OfArgument(target, argument).Has(Effect.Keeps | Effect.Settles | Effect.Escapes)
-        );
 }
 
 /// <summary>A plain copy that is still counted when its member ends, and the fields that have it.</summary>

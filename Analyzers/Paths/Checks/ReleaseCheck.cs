@@ -83,17 +83,25 @@ internal sealed class ReleaseCheck : Check
         var isReleased = (end.Progress & Progress.Released) != 0;
 
         // A copy that was never reported has one fault, which is that.
-        var isInTrace =
-            state.Unreported(copy) == Portion.None || ((end.Progress & Progress.Reported) != 0 && !isReleased);
+        var isPartInTrace =
+            (end.Progress & Progress.Reported) != 0 && !isReleased && (state.Partly(copy) & Progress.Subtracted) == 0;
+        var isInTrace = state.Unreported(copy) == Portion.None || isPartInTrace;
         if (!isInTrace || !state.AwaitsRelease(copy))
             return;
 
+        var overhead = (end.Progress & Progress.Subtracted) != 0 ? obligation.Overhead ?? 0 : 0;
         path.Record(
-            path.Violation(ViolationKind.Unreleased, obligation, obligation.LossSite) with
+            path.Violation(
+                overhead < 0 ? ViolationKind.ReleasedUnreported : ViolationKind.Unreleased,
+                obligation,
+                obligation.LossSite
+            ) with
             {
                 Exception = exception,
                 Reason =
-                    isReleased && obligation.Has(AmountFlags.NeedsNumber)
+                    overhead != 0
+                        ? $"{Math.Abs(overhead)} {(overhead > 0 ? "fewer" : "more")} bytes are subtracted than were added"
+                    : isReleased && obligation.Has(AmountFlags.NeedsNumber)
                         ? "its bytes were counted as a number, and must be released as a number"
                     : obligation.Has(CopyFlags.Overflowed) ? "a full channel drops it, and no callback releases it"
                     : obligation.Has(AmountFlags.AddedTwice)
@@ -128,7 +136,7 @@ internal sealed class ReleaseCheck : Check
     {
         var state = path.State;
         var held = state.Copies.Except(pending).Where(copy => IsHeldOnlyHere(state, copy)).ToList();
-        foreach (var copy in held.Count == 0 ? [] : held.Except(state.CopiesBehind(SeenAfterException(state))))
+        foreach (var copy in held.Count == 0 ? [] : held.Except(SeenAfterException(state)))
         {
             var obligation = state[copy].Obligation!;
             path.Record(
@@ -141,16 +149,27 @@ internal sealed class ReleaseCheck : Check
         }
     }
 
-    /// <summary>The objects of the caller, and the variables that a <c>using</c> around the current instruction may still release.</summary>
-    private static IEnumerable<Value> SeenAfterException(State state)
+    /// <summary>
+    /// The copies that a <c>using</c> around the current instruction may still release, and those in the objects of the caller. The
+    /// caller does not know of a charge for its own bytes.
+    /// </summary>
+    private static IEnumerable<Symbol> SeenAfterException(State state)
     {
-        var ofHandlers =
+        var ofHandlers = (
             from frame in state.Frame.Stack
             where frame.Instruction.Region.Handler is not null
             from held in frame.ValuesLiveAt(frame.Instruction.Region.Handler!.Position)
+            let isOfCaller = frame.Caller is null && state[held].Behavior is not Iterator
             from value in SeenByCleanup(state, held)
-            select value;
-        return ofHandlers.Concat(state.Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true }));
+            select (isOfCaller, value)
+        ).ToLookup(seen => seen.isOfCaller, seen => seen.value);
+        var ofCaller = state
+            .Heap.Keys.Where(symbol => symbol is { Copy: null, Root.IsArgument: true })
+            .Append(state.Statics)
+            .Concat(ofHandlers[true]);
+        return state
+            .CopiesBehind(ofHandlers[false])
+            .Concat(state.CopiesBehind(ofCaller).Where(copy => !state.ObligationAround(copy).IsCharge));
     }
 
     /// <summary>An iterator that is stopped runs only its <c>finally</c> blocks.</summary>
@@ -163,7 +182,7 @@ internal sealed class ReleaseCheck : Check
     {
         if (
             state.ObligationOf(copy) is not { IsKept: false, StoredIn: null, IsContent: false } held
-            || held.Has(PlaceFlags.Stored)
+            || (held.Has(AmountFlags.OwedToTrace) && state[copy].Recipient is not null)
             || held.Has(CopyFlags.Unreachable)
         )
             return false;

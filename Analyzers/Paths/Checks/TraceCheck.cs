@@ -7,11 +7,14 @@ namespace MemTrace.Analyzers.Paths.Checks;
 /// <summary>Bytes leave the trace that they were added to (MT2006). It keeps <see cref="Obligation.Trace"/>.</summary>
 internal sealed class TraceCheck : Check
 {
+    /// <summary>The counters that get an amount which comes from a copy, or from the source or destination of one.</summary>
+    private readonly HashSet<Field> _countersOfCopies = [];
+
+    /// <summary>Some path puts a borrow into a collection of the analyzed object.</summary>
+    private bool _queuesBorrow;
+
     /// <summary>The releases of copies that another member reported. Each is a fault if that member used another trace.</summary>
     public List<(Violation Release, TraceId Trace)> ContentReleases { get; } = [];
-
-    /// <summary>The counters that get an amount which comes from a copy, or from the source or destination of one.</summary>
-    public HashSet<Field> CountersOfCopies { get; } = [];
 
     /// <summary>The trace of the current report or release. Null if the call has no receiver.</summary>
     public static TraceId? Current(PathRun path) =>
@@ -25,10 +28,18 @@ internal sealed class TraceCheck : Check
             ? $"it is added to {one.Words} and subtracted from {other.Words}"
             : null;
 
+    /// <summary>Whether the counter is checked with a copy. For a queued borrow, only a counter that measures the queue is checked.</summary>
+    public bool CountsCopy(Field counter) => !_queuesBorrow && _countersOfCopies.Contains(counter);
+
+    public override void OnStore(PathRun path, Store store) =>
+        _queuesBorrow |=
+            store is { Field: null, Holder.OwnerField: not null, New: { } element }
+            && path.State.CopiesBehind([element]).Exists(copy => path.State.ObligationAround(copy).IsBorrow);
+
     public override void OnCount(PathRun path, Value amount, Accounting how)
     {
         if (how.Counter is { } counter && PayloadCopies.SourcesOf(path.State, amount.Terms).Exists(StandsForCopy))
-            CountersOfCopies.Add(counter);
+            _countersOfCopies.Add(counter);
 
         // A borrow owes nothing. Only the length of its bytes can be the size of a copy of them.
         bool StandsForCopy(Symbol source) =>

@@ -113,6 +113,8 @@ internal static class Balance
             return false;
         if (obligation.Layout.IsOnlyCounted && state.Totals.HasFlag(TotalFlags.SwitchedOff))
             return false;
+        if (obligation.Overhead is < 0 or > 0 && state.OwesNumber(obligation))
+            return true;
         var whole = state.Whole(copy);
         var due = Subtracted((Portion)(state.Partly(copy) & Progress.Reported));
         if (

@@ -435,6 +435,12 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
         );
         status = Mix(Mix(Mix(status, Id(copy.RemovedAt)), (ulong)(copy.KeptPortion + 1 ?? 0)), Id(copy.Kept));
         status = Mix(Mix(status, Id(copy.Resize?.Site)), (ulong)Math.Min(copy.Resize?.Charged.Terms.Length ?? 0, 7));
+        status += Id(copy.SecondCount);
+        status += copy.Overhead is < 0 or > 0 ? Bits(Math.Sign(copy.Overhead.Value)) : 0;
+        status +=
+            copy.Has(AmountFlags.NeedsNumber) && _state[symbol].Recipient is { } other
+                ? Bits(true, other.Doubt is null)
+                : 0;
         return copy is { NeedsRelease: true, Trace: { } trace }
             ? Mix(status, Id((object?)trace.Field ?? trace.Holder.Site))
             : status;

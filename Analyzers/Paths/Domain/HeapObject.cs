@@ -35,6 +35,15 @@ internal sealed record HeapObject
     /// <summary>Where this new owner went to code that may keep or empty it.</summary>
     public Doubt? OwnerDoubt { get; init; }
 
+    /// <summary>Set if other code has got the value. That code may subtract its size.</summary>
+    public Recipient? Recipient { get; init; }
+
+    /// <summary>It is a view that may show only a part of its <see cref="Target"/>.</summary>
+    public bool IsSlice { get; init; }
+
+    /// <summary>The values whose bytes were copied into it. An amount for those may be meant for this copy of them.</summary>
+    public ImmutableArray<Symbol> Originals { get; init; } = [];
+
     public Behavior? Behavior { get; init; }
 
     /// <summary>What has happened to the bytes of a copy or entry.</summary>
@@ -96,6 +105,13 @@ internal sealed record HeapObject
             Unread = Unread.Input,
             Doubt = doubt,
         };
+}
+
+/// <summary>Other code that has got some bytes, or their size.</summary>
+/// <param name="Doubt">Why it is not known what that code does. Null if the value is stored, which transfers the subtraction.</param>
+internal sealed record Recipient(Doubt? Doubt)
+{
+    public static readonly Recipient Storage = new(Doubt: null);
 }
 
 internal enum Unread

@@ -60,11 +60,20 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     /// <summary>Set while the trace does not have its current size.</summary>
     public Resize? Resize { get; init; }
 
-    /// <summary>The last amount that was added or subtracted for a plain copy.</summary>
+    /// <summary>The last amount that was added or subtracted for a plain copy. For a charge, it is what the trace still has.</summary>
     public CountedAmount? LastAmount { get; init; }
 
     /// <summary>An amount that was added for a plain copy which was counted already, and that is not subtracted yet.</summary>
     public CountedAmount? ExtraAmount { get; init; }
+
+    /// <summary>The amount that has added its size, also if that is in a callee.</summary>
+    public Site? AddedAt { get; init; }
+
+    /// <summary>Where its size was added a second time. That is right if a holder has the copy when one of the counts ends.</summary>
+    public Site? SecondCount { get; init; }
+
+    /// <summary>The constants that were added with its size, less those that were subtracted with it. Null if that is not known.</summary>
+    public double? Overhead { get; init; }
 
     /// <summary>The first variable that has held the content of a field on this path.</summary>
     public string? Variable { get; init; }
@@ -76,6 +85,8 @@ internal sealed record Obligation(Origin Origin, CopyLayout Layout)
     public string? LocalName => Local?.Origin.Site == Origin.Site ? Local?.Name : null;
 
     public bool IsBorrow => Origin.Source.Loan == Loan.Borrow;
+    public bool IsCharge => Origin.Source.Loan == Loan.Charge;
+
     public bool IsPayload => Origin.Source.Loan is Loan.Payload or Loan.Parsed;
     public bool NeedsRelease => Layout.NeedsRelease || Has(AmountFlags.NeedsNumber);
 

@@ -28,7 +28,7 @@ internal static class Reachability
                 return;
             foreach (var (field, inner) in state[symbol].Fields)
             {
-                if (!Owns(symbol, field) && field != Field.Count)
+                if (!Owns(symbol, field) && field != Field.Count && !field.IsCharge)
                     Visit(inner);
             }
 

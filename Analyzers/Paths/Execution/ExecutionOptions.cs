@@ -81,6 +81,15 @@ internal sealed record ExecutionOptions
     /// <summary>What the analyzed class does with the byte counts of a type of copy.</summary>
     public Func<IrType, SizeUses> SizeUses { get; init; } = _ => Ir.SizeUses.None;
 
+    /// <inheritdoc cref="ISizeFlows.SubtractsForOtherCalls"/>
+    public Func<bool> SubtractsForOtherCalls { get; init; } = () => false;
+
+    /// <summary>The analyzed disposal cancels the workers of its object, so waiting for them empties no field.</summary>
+    public bool CancelsWorkers { get; init; }
+
+    /// <summary>Set if the member adds an amount that it may owe back. Its paths then have <see cref="Charges"/>.</summary>
+    public ISizeFlows? Amounts { get; init; }
+
     /// <summary>Whether the analyzed class rents or returns buffers.</summary>
     public Func<bool> UsesPool { get; init; } = () => true;
 

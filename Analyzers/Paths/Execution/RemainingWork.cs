@@ -90,6 +90,7 @@ internal sealed class RemainingWork(ExecutionOptions options)
         instruction.Data switch
         {
             Acquisition { Loan: Loan.None or Loan.Borrow } or Field { Owned: not null } => true,
+            Accounting { Form: ArgumentForm.Number } when options.Amounts is not null => true,
             Accounting { MayRepeat: false } => instruction.Op == OpCode.Release,
             Callee { Kind: CalleeKind.Inline } callee => instruction.Op == OpCode.Closure
                 || callee.Body!.Kind != FunctionKind.Synthetic,

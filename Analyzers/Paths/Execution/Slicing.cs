@@ -31,12 +31,12 @@ internal static class Slicing
         var outer = caller.Caller is null
             ? flows.SliceOf(caller.Function, 0, isResultRead: false, isScreening: false)
             : caller.Slice;
-        return flows.SliceOf(
-            body,
-            parameters,
-            outer?.Reads(caller.Instruction.Result) != false,
-            path.Explorer.Options.IsScreening
-        );
+
+        // An awaited 'false' tells that the call has left no amount counted.
+        var isResultRead =
+            outer?.Reads(caller.Instruction.Result) != false
+            || (body.IsAsync && path.Explorer.Options.Amounts is not null);
+        return flows.SliceOf(body, parameters, isResultRead, path.Explorer.Options.IsScreening);
     }
 
     /// <summary>Returns whether the current instruction was skipped.</summary>
@@ -153,6 +153,7 @@ internal static class Slicing
             .Exists(symbol =>
                 path.Explorer.Options.Counter?.MayDecideCount(path.State, symbol) == true
                 || symbol.LeadsToCopy()
+                || (path.Explorer.Options.Amounts is not null && Charges.IsFromBorrow(path.State, symbol))
                 || Views.ShownBy(path.State, symbol).Count > 0
                 || symbol.Root.Role == InputRole.Borrowed
                 || symbol.OwnerField?.Owned is not null

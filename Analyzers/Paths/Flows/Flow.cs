@@ -100,6 +100,6 @@ internal enum Relation
     /// <summary>It was read from that value, or refers to it without owning it.</summary>
     Part = 2,
 
-    /// <summary>It is a length, which matters only if it is reported or released.</summary>
+    /// <summary>It is a length, or a member that may give one. That matters only if it is reported or released.</summary>
     Length = 4,
 }

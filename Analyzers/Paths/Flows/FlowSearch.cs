@@ -196,6 +196,12 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             case OpCode.Reserve when argument == 0:
                 Note(Effect.TakesBytes, Relation.Part);
                 break;
+            case OpCode.Load when relation == Relation.Length:
+                AliasAmount(instruction);
+                break;
+            case OpCode.Length when Facts.HasReports:
+                Alias(instruction.Result, Relation.Length);
+                break;
             case var _ when relation != Relation.Length:
                 ReadObject(instruction, argument, relation);
                 break;
@@ -232,9 +238,6 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
                 Note(instruction.Op == OpCode.Measure ? Effect.Measures : Effect.None, relation);
                 Alias(instruction.Result, Relation.Part);
                 break;
-            case OpCode.Length when Facts.HasReports:
-                Alias(instruction.Result, Relation.Length);
-                break;
             default:
                 Note(EffectOf(instruction), relation);
                 break;
@@ -258,6 +261,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
 
     private void Load(Instruction load, Field field, Relation relation)
     {
+        AliasAmount(load);
         if (IsScalar(load))
             return;
 
@@ -269,6 +273,12 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             || field.Type?.Has(TypeTraits.View | TypeTraits.Reportable) == true
         )
             Alias(load.Result, Relation.Part);
+    }
+
+    private void AliasAmount(Instruction load)
+    {
+        if (Facts.MayMeasureObject(load))
+            Alias(load.Result, Relation.Length);
     }
 
     private void Store(int holder, Field field, Relation relation)
@@ -374,7 +384,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
         var mayComputeSize =
             relation == Relation.Length
                 ? call.Type?.Has(TypeTraits.Number) == true
-                : callee.Has(CalleeTraits.MayMeasure);
+                : callee.Has(CalleeTraits.MayMeasure) || Facts.MayMeasureObject(call);
         if (mayComputeSize)
             Alias(call.Result, Relation.Length);
         if (relation == Relation.Length && !Facts.HandlesCopies(callee))

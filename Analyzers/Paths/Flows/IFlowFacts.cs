@@ -14,6 +14,9 @@ internal interface IFlowFacts
     /// <summary>Whether a field may hold a copy, a part of one, or an object that leads to one.</summary>
     bool MayHoldCopies(Field field);
 
+    /// <summary>Whether a load or a call may lead to an amount for the object that it gets, as in <c>Subtract(page.Header.Size)</c>.</summary>
+    bool MayMeasureObject(Instruction read);
+
     bool IsOwned(Field field);
 
     /// <summary>Whether an object of the type has an owned field for a copy.</summary>

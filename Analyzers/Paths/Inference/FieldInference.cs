@@ -47,9 +47,7 @@ internal sealed class FieldInference(
         var (method, contract) = (member.Method, context.Contracts.For(member.Method));
         var taken = method
             .Parameters.Where(parameter => contract.Parameter(parameter.Ordinal).Owns is not null)
-            .Select(parameter =>
-                flows.Of(member.Body, new FlowStart.Parameter(parameter.Ordinal + (method.IsStatic ? 0 : 1)))
-            );
+            .Select(parameter => flows.Of(member.Body, new FlowStart.Parameter(parameter.ArgumentIndex())));
         foreach (var flow in taken)
             NoteStores(flow, method);
         foreach (var function in member.Functions)

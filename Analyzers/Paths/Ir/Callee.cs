@@ -6,6 +6,7 @@ internal abstract class Callee(string name, CalleeKind kind)
     private const int MaxSmallLength = 150;
 
     private bool? _neverThrows;
+    private bool? _computesSize;
 
     public string Name { get; } = name;
 
@@ -42,12 +43,23 @@ internal abstract class Callee(string name, CalleeKind kind)
     public bool NeverThrows =>
         _neverThrows ??=
             Has(CalleeTraits.NeverThrows)
+            || ComputesSize
             || (
                 Has(CalleeTraits.HandlesCopies)
                 && (IsFollowable || MayRefuse)
                 && HasOnlySafeCalls
                 && !CallTree.Contains(Body!, instruction => instruction.Op == OpCode.Throw, _ => false)
             );
+
+    /// <summary>It only computes a number from lengths or sizes, as <c>SizeOf(value) => value.Length + 24</c> does. Asking this may lower it.</summary>
+    public bool ComputesSize =>
+        _computesSize ??=
+            Has(CalleeTraits.MayComputeSize)
+            && IsFollowable
+            && IsSmall
+            && HasOnlySafeCalls
+            && Body!.Code.Any(step => step.Op is OpCode.Length or OpCode.Measure)
+            && !Body.Code.Any(step => step.Op is OpCode.Throw or OpCode.Store or OpCode.Resume);
 
     /// <summary>An annotated member that says by its result whether there was room is no placeholder either.</summary>
     private bool MayRefuse => !Has(CalleeTraits.Virtual) && Body?.Code.Any(step => step.Op == OpCode.Refuse) == true;
@@ -185,4 +197,7 @@ internal enum CalleeTraits
 
     /// <summary>A library member whose result has bytes of its own.</summary>
     CopiesBytes = 4194304,
+
+    /// <summary>It gives a number for some object, in a project that counts.</summary>
+    MayComputeSize = 8388608,
 }

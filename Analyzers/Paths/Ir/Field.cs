@@ -46,6 +46,9 @@ internal sealed class Field(string name, IrType? type = null)
 
     public bool IsCounter { get; init; }
 
+    /// <summary>It leads from a number, or from the bytes that it measures, to the charge for that number.</summary>
+    public bool IsCharge { get; init; }
+
     /// <summary>It is a number that its type only writes and shows to others, so it steers nothing there.</summary>
     public bool IsStatistic { get; init; }
 

@@ -16,6 +16,9 @@ internal abstract class IrType
     /// <summary>Whether its disposal takes bytes out of a trace, also through other objects. Asking this lowers that disposal.</summary>
     public virtual bool CountsUntilDisposed => false;
 
+    /// <summary>The types that a union can contain. Empty for any other type.</summary>
+    public virtual IEnumerable<IrType> Cases => [];
+
     public abstract bool Has(TypeTraits traits);
 
     public abstract bool IsSubtypeOf(IrType other);

@@ -193,7 +193,9 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
         );
 
     private IParameterSymbol? ParameterFor(int argument) =>
-        method.Definition().Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1);
+        argument == 0 && !method.IsStatic
+            ? ExtensionBlocks.Receiver(method)
+            : method.Definition().Parameters.ElementAtOrDefault(method.IsStatic ? argument : argument - 1);
 
     private bool Reaches(string name) =>
         Declaration is { } declaration && context.NamesAround(method).Reaches(declaration, name);

@@ -12,7 +12,7 @@ internal static class Creations
 {
     private const int MaxAssignments = 4;
 
-    /// <summary>The expression that a value comes from, through variables that are assigned once. A writer stands for its channel.</summary>
+    /// <summary>The expression that a value comes from, through variables that are assigned once, and helpers that are called once. A writer stands for its channel.</summary>
     public static IOperation? Of(LoweringContext context, IOperation? value)
     {
         for (var i = 0; i < MaxAssignments; i++)
@@ -20,6 +20,11 @@ internal static class Creations
             value = value?.WithoutConversions();
             if (value is IPropertyReferenceOperation { Property.ContainingType.Name: "Channel" } writer)
                 value = writer.Instance;
+            if (
+                value is IParameterReferenceOperation { Parameter: var parameter }
+                && OnlyArgumentFor(context, parameter) is { } argument
+            )
+                return Of(context, argument);
             var variable = (value as IMemberReferenceOperation)?.Member ?? (value as ILocalReferenceOperation)?.Local;
             if (variable is null)
                 return value;
@@ -52,9 +57,35 @@ internal static class Creations
 
     /// <summary>Whether a constructor makes a buffer that cannot grow, as in <c>new MemoryStream(page)</c>.</summary>
     public static bool IsOverFixedBytes(IMethodSymbol constructor) =>
-        constructor.Parameters is [{ Type: IArrayTypeSymbol }, ..]
-        && ModelTable.Shipped.HasTag("grows", constructor.ContainingType.Name, "*")
+        constructor.Parameters is [var bytes, ..]
+        && ByteHolders.IsOne(bytes.Type)
+        && constructor.ContainingType.BaseType?.Name == nameof(Stream)
         && ModelTable.Shipped.HasTag("wraps", constructor.ContainingType.Name, "new");
+
+    /// <summary>Null unless a private method has one call, and that does not pass on a parameter of its own.</summary>
+    private static IOperation? OnlyArgumentFor(LoweringContext context, IParameterSymbol parameter)
+    {
+        if (
+            parameter.ContainingSymbol
+            is not IMethodSymbol
+            {
+                MethodKind: MethodKind.Ordinary,
+                DeclaredAccessibility: Accessibility.Private
+            } helper
+        )
+            return null;
+        var call = context.NamesAround(helper).UsesOf(helper.Name).ToList()
+            is [{ Parent: InvocationExpressionSyntax only }]
+            ? Bind(context, only)
+            : null;
+        var argument = (call as IInvocationOperation)
+            ?.Arguments.FirstOrDefault(given => SymbolFacts.Same(given.Parameter?.OriginalDefinition, parameter))
+            ?.Value;
+        var isOfCaller =
+            argument.DescendantsAndSelf().Any(part => part is IParameterReferenceOperation)
+            || context.Fields.AssignedValues(parameter).Any();
+        return isOfCaller ? null : argument;
+    }
 
     private static List<ExpressionSyntax> ValuesOf(LoweringContext context, ISymbol variable)
     {

@@ -228,10 +228,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     }
 
     private CopyArgument? CopyFor(IParameterSymbol parameter) =>
-        CopyArguments
-            ?.Where(copy => copy.Argument == parameter.Ordinal + (parameter.ContainingSymbol.IsStatic ? 0 : 1))
-            .Cast<CopyArgument?>()
-            .FirstOrDefault();
+        CopyArguments?.Where(copy => copy.Argument == parameter.ArgumentIndex()).Cast<CopyArgument?>().FirstOrDefault();
 
     private int Pass(CopyArgument copy, IParameterSymbol parameter)
     {

@@ -20,6 +20,12 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
     public bool MayHoldCopies(Field field) =>
         field.Owned is not null || (field.Member is ISymbol member && inferred.HoldingFields.Contains(member));
 
+    /// <summary>The numbers of an owner are checked with its content.</summary>
+    public bool MayMeasureObject(Instruction read) =>
+        context.Contracts.HasTraces
+        && MemberThatGivesAmount(read) is { } member
+        && !IsOwner(context.TypeOf(member.ContainingType));
+
     public bool IsOwned(Field field) =>
         field.Owned is not null || (field.Member is ISymbol member && inferred.OwnedFields.ContainsKey(member));
 
@@ -78,6 +84,14 @@ internal class FlowFacts(LoweringContext context, InferredContracts inferred) : 
             || outputs.Any(type => type is { IsRefLikeType: true } or IPointerTypeSymbol);
         return given.Has(TypeTraits.Span) && element.Has(TypeTraits.PlainData) && !hasWayOut;
     }
+
+    private static ISymbol? MemberThatGivesAmount(Instruction read) =>
+        read.Data switch
+        {
+            Field { IsCounter: false, Member: ISymbol field } => field,
+            MethodCallee { IsLibrary: false } callee when read.Type?.Has(TypeTraits.Number) == true => callee.Method,
+            _ => null,
+        };
 
     private HashSet<IMethodSymbol> MembersThatGive(FlowStart start) =>
         start is FlowStart.Content ? inferred.Getters

@@ -37,6 +37,8 @@ internal sealed class LoweringContext(Project project, InferredContracts inferre
 
     public Leases Leases => field ??= new(this);
 
+    public Refunds Refunds => field ??= new(this);
+
     public MemberIndex Index => field ??= new(this);
 
     public FlowTable Flows => _flows ??= new(new FlowFacts(this, Inferred));

@@ -172,7 +172,10 @@ internal sealed class MemberIndex(LoweringContext context)
     /// </summary>
     private IEnumerable<MemberDeclarationSyntax> Everywhere(ISymbol member, string name)
     {
-        if (member is IMethodSymbol { IsStatic: false } or IMethodSymbol { IsExtensionMethod: true })
+        if (
+            member is IMethodSymbol { IsStatic: false } or IMethodSymbol { IsExtensionMethod: true }
+            || ExtensionBlocks.Receiver(member) is not null
+        )
         {
             Searched.Add(name);
             return FilesWith(name).SelectMany(tree => Mentions.In(tree, name));

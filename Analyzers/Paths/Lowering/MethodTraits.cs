@@ -76,6 +76,11 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         }
     }
 
+    private bool MayComputeSize =>
+        context.Contracts.HasReports
+        && NumericTypes.IsNumeric(method.ReturnType)
+        && ExtensionBlocks.PassedTo(method).Any(parameter => !NumericTypes.IsNumeric(parameter.Type));
+
     private bool MayStore =>
         _isLibrary
         && !IsPure
@@ -108,13 +113,14 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         return If(IsPure, CalleeTraits.Pure | CalleeTraits.Stable)
             | If(IsStable, CalleeTraits.Stable)
             | If(NeverThrows, CalleeTraits.NeverThrows)
-            | If(!method.IsStatic, CalleeTraits.Instance)
+            | If(!method.IsStatic && ExtensionBlocks.Receiver(method) is null, CalleeTraits.Instance)
             | If(IsConstructor, CalleeTraits.Constructor)
             | If(method.MethodKind == MethodKind.PropertySet, CalleeTraits.Setter)
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
             | If(MayStore || (isExternal && HasRow("stores")), CalleeTraits.Stores)
             | If(context.Contracts.HasReports && ByteHolders.IsMeasuredBy(method), CalleeTraits.MayMeasure)
+            | If(MayComputeSize, CalleeTraits.MayComputeSize)
             | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
             | If(isExternal && HasRow("wraps"), CalleeTraits.Wraps)
             | If(

@@ -2,23 +2,28 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Ir;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Paths.Lowering;
 
-/// <summary>Finds the byte counts that a class reports and releases. It follows assignments and ignores their order.</summary>
-internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
+/// <summary>Finds the sizes behind the <see cref="ClassAmounts"/>. It follows assignments and ignores their order.</summary>
+internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type) : ISizeFlows
 {
-    private readonly Dictionary<ISymbol, List<IOperation>> _assigned = new(SymbolEqualityComparer.Default);
-    private readonly List<(IOperation Amount, bool IsRelease)> _amounts = [];
-    private readonly List<SizeUse> _transfers = [];
-    private List<SizeUse>? _uses;
     private bool? _usesPool;
+    private bool? _subtractsOtherNumbers;
+
+    public bool SubtractsOtherNumbers => _subtractsOtherNumbers ??= Amounts.UnpairedSubtractions.Exists(IsOtherNumber);
+
+    public bool SubtractsForOtherCalls => Amounts.UnpairedSubtractions.Count > 0;
+
+    private List<SizeUse> Uses => field ??= Find();
+
+    private ClassAmounts Amounts => field ??= new(context, type);
+
+    public bool IsPaired(Site addition) => Amounts.IsPaired(addition);
 
     public SizeUses Of(IrType copy) =>
-        (_uses ??= Find())
-            .Where(use => use.Measured is { } measured ? MayBe(copy, measured) : copy.Has(TypeTraits.ByteHolder))
+        Uses.Where(use => use.Measured is { } measured ? MayBe(copy, measured) : copy.Has(TypeTraits.ByteHolder))
             .Aggregate(SizeUses.None, (all, use) => all | use.Uses);
 
     /// <summary>Whether the class rents, returns or disposes a buffer, also through the members that it calls.</summary>
@@ -46,26 +51,20 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
 
     private List<SizeUse> Find()
     {
-        var names = context.NamesAround(type);
-        foreach (var member in context.Contracts.AmountNames.SelectMany(names.Mentioning).Distinct())
-        {
-            var model = context.ModelOf(member.SyntaxTree);
-            foreach (
-                var body in member
-                    .DescendantNodes(node => node is not (BlockSyntax or ArrowExpressionClauseSyntax))
-                    .Where(node => node is BlockSyntax or ArrowExpressionClauseSyntax)
-            )
-            {
-                foreach (var operation in model.GetOperation(body, context.Cancellation).DescendantsAndSelf())
-                    Read(operation);
-            }
-        }
-        var found = _amounts.SelectMany(one => Follow(new(one.Amount, one.IsRelease, IsStored: false), [])).ToList();
+        // A member that takes back its own addition acknowledges nothing, even if a caller's number decides the amount.
+        var found = (
+            from one in Amounts.All
+            from use in Follow(new(one.Amount, one.IsRelease, IsStored: false), [])
+            where
+                use.Uses != SizeUses.ReleasesAnyNumber
+                || Amounts.UnpairedSubtractions.Exists(other => one.Amount.Syntax.Contains(other.Syntax))
+            select use
+        ).ToList();
 
         // Code that subtracts a copy and then adds it again only corrects its size.
         return
         [
-            .. _transfers,
+            .. Amounts.Transferred.Select(copy => new SizeUse(copy, null, SizeUses.Releases)),
             .. found.Where(
                 (use, at) =>
                     use.Uses == SizeUses.Reports
@@ -81,80 +80,51 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         ];
     }
 
-    private void Read(IOperation operation)
+    /// <summary>
+    /// An amount is none if it is a size that the class has stored, or that of an element which it has stored. A caller and a lender can
+    /// give back any bytes.
+    /// </summary>
+    private bool IsOtherNumber(IOperation subtracted)
     {
-        switch (operation)
-        {
-            case IVariableDeclaratorOperation { Initializer.Value: var value } variable:
-                Assign(variable.Symbol, value);
-                break;
-            case IAssignmentOperation assignment when IsCounter(assignment.Target):
-                _amounts.Add(
-                    (
-                        assignment.Value,
-                        assignment is ICompoundAssignmentOperation { OperatorKind: BinaryOperatorKind.Subtract }
-                    )
-                );
-                break;
-            case IAssignmentOperation assignment
-            and not ICompoundAssignmentOperation { OperatorKind: BinaryOperatorKind.Subtract }:
-                Assign(VariableOf(assignment.Target), assignment.Value);
-                break;
-            case IReturnOperation { ReturnedValue: { } value }:
-                Assign(
-                    operation.SemanticModel!.GetEnclosingSymbol(operation.Syntax.SpanStart, context.Cancellation),
-                    value
-                );
-                break;
-            // Whoever takes over only the release of a copy that has no release of its own will subtract its size.
-            case IArgumentOperation { Parent: IInvocationOperation taker, Parameter: { } owning, Value.Type: { } given }
-                when context.Contracts.For(taker.TargetMethod).Parameter(owning.Ordinal).Owns?.Portion
-                    == MemoryPortion.None
-                    && context.Contracts.IsReportable(given)
-                    && !context.Contracts.HasReleaseHalf(given)
-                    && !context.TypeOf(given).Has(TypeTraits.Disposable):
-                _transfers.Add(new(context.TypeOf(given), null, SizeUses.Releases));
-                break;
-            case IArgumentOperation { Parent: IInvocationOperation call, Parameter: { } parameter, Value: var value }
-                when NumericTypes.IsNumeric(value.Type):
-                var contract = context.Contracts.For(call.TargetMethod).Parameter(parameter.Ordinal);
-                if (
-                    contract.Reports is not null
-                    || contract.Releases
-                    || (call.Arguments[0] is { Parameter.RefKind: RefKind.Ref } first && IsCounter(first.Value))
-                )
-                    _amounts.Add((value, contract.Releases));
-                else if (parameter.RefKind == RefKind.Out && call.Instance is { } collection)
-                    Assign(VariableOf(value), collection);
-                else
-                    Assign(call.TargetMethod.IsLibrary() ? VariableOf(call.Instance) : parameter, value);
-                break;
-        }
+        var uses = Follow(new(subtracted, IsRelease: true, IsStored: false), []).ToList();
+        return uses is []
+            || uses.Exists(use => (use.Uses & (SizeUses.ReleasesAnyNumber | SizeUses.ReleasesForCallers)) != 0)
+            || Amounts.ValuesOf(subtracted, _ => true).Exists(IsBorrowOrArgument);
     }
+
+    private bool IsBorrowOrArgument(IOperation value) =>
+        value is IParameterReferenceOperation { Parameter: var parameter }
+            ? ClassAmounts.IsVariableOfCall(parameter)
+                && IsFromAnyCaller(parameter)
+                && !context.TypeOf(parameter.Type).Has(TypeTraits.PlainData)
+                && context.TypeOf(parameter.Type) is { IsChannel: false }
+            : MemberOperations.MemberOf(value) is { } member
+                && context.Contracts.For(member) is var contract
+                && (contract.Lends || contract.Parameters.Any(marks => marks.Lends))
+                && context.Contracts.IsOfCache(member);
 
     private IEnumerable<SizeUse> Follow(Flow flow, HashSet<Flow> seen)
     {
         if (!seen.Add(flow))
             return [];
-        var symbol = (flow.Value as IInvocationOperation)?.TargetMethod ?? VariableOf(flow.Value);
+        var symbol = (flow.Value as IInvocationOperation)?.TargetMethod ?? ClassAmounts.VariableOf(flow.Value);
         if (IsSize(symbol) && flow.Value.ChildOperations.FirstOrDefault() is { } operand)
             return
                 ((operand as IArgumentOperation)?.Value ?? operand).WithoutConversions() is { Type: { } copy } measured
-                ? [new(context.TypeOf(copy), VariableOf(measured), UsesOf(flow, measured))]
+                ? [new(context.TypeOf(copy), ClassAmounts.VariableOf(measured), UsesOf(flow, measured))]
                 : [];
         if (flow.IsRelease && IsNumberFromCaller(symbol))
             return [new(null, null, SizeUses.ReleasesAnyNumber), .. FollowSources(flow, symbol, seen)];
         if (PlainValueMeasuredBy(flow.Value) is { } plain)
-            return [new(context.TypeOf(plain.Type), VariableOf(plain), UsesOf(flow, plain))];
+            return [new(context.TypeOf(plain.Type), ClassAmounts.VariableOf(plain), UsesOf(flow, plain))];
         return FollowSources(flow, symbol, seen)
             .Where(use => !IsScaled(flow.Value) || use.Measured?.Has(TypeTraits.ByteHolder) == true);
     }
 
     private IEnumerable<SizeUse> FollowSources(Flow flow, ISymbol? symbol, HashSet<Flow> seen)
     {
-        var sources =
-            symbol is not null && _assigned.TryGetValue(symbol.OriginalDefinition, out var values) ? values : [];
-        return sources
+        return Amounts
+            .AssignedTo(symbol)
             .Select(source =>
                 flow with
                 {
@@ -162,9 +132,20 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                     IsStored = flow.IsStored || symbol is IFieldSymbol or IPropertySymbol,
                 }
             )
+            .Concat(ResultsOfGetter(symbol).Select(result => flow with { Value = result }))
             .Concat(OperandsOf(flow))
             .SelectMany(next => Follow(next, seen));
     }
+
+    /// <summary>Such as <c>Cost => Attachment.Length + Header</c>, which names no amount, and so was not read.</summary>
+    private IEnumerable<IOperation> ResultsOfGetter(ISymbol? member) =>
+        member is IPropertySymbol { GetMethod: { } getter } property && NumericTypes.IsNumeric(property.Type)
+            ? MemberOperations
+                .Of(getter, context)
+                .OfType<IReturnOperation>()
+                .Select(exit => exit.ReturnedValue)
+                .OfType<IOperation>()
+            : [];
 
     private IEnumerable<Flow> OperandsOf(Flow flow) =>
         flow.Value switch
@@ -183,7 +164,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
                 flow with
                 {
                     Value = difference.RightOperand,
-                    IsRelease = IsCounter(difference.LeftOperand),
+                    IsRelease = Amounts.IsCounter(difference.LeftOperand),
                 },
             ],
 
@@ -201,12 +182,6 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
         return SizeUses.Releases
             | SizeUses.ReleasesCurrent
             | (isFromCaller ? SizeUses.ReleasesForCallers : SizeUses.None);
-    }
-
-    private void Assign(ISymbol? variable, IOperation value)
-    {
-        if (variable?.OriginalDefinition is { } key)
-            (_assigned.TryGetValue(key, out var values) ? values : _assigned[key] = []).Add(value);
     }
 
     private bool IsSize(ISymbol? member) =>
@@ -235,18 +210,6 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type)
     private bool IsFromAnyCaller(IParameterSymbol parameter) =>
         !parameter.ContainingSymbol.IsPrivateCode()
         && context.Contracts.For(parameter.ContainingSymbol) == MemberContract.None;
-
-    private bool IsCounter(IOperation value) => context.IsCounter((value as IMemberReferenceOperation)?.Member);
-
-    /// <summary>An element stands for its collection.</summary>
-    private static ISymbol? VariableOf(IOperation? value) =>
-        value switch
-        {
-            IDeclarationExpressionOperation declaration => VariableOf(declaration.Expression),
-            IArrayElementReferenceOperation element => VariableOf(element.ArrayReference),
-            IPropertyReferenceOperation { Property.IsIndexer: true } element => VariableOf(element.Instance),
-            _ => value.Referenced(),
-        };
 
     /// <summary>A value that goes into a report or release, perhaps by way of a field.</summary>
     private sealed record Flow(IOperation Value, bool IsRelease, bool IsStored);

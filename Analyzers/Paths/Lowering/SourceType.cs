@@ -83,6 +83,8 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             || (target.IsUnion() && ((SourceType)other).Contents.Exists(IsSubtypeOf))
         );
 
+    public override IEnumerable<IrType> Cases => Unions.CasesOf(Symbol).Select(one => context.TypeOf(one));
+
     public override bool Overlaps(IrType other) =>
         Has(TypeTraits.Generic)
         || Symbol.IsUnion()

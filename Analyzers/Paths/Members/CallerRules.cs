@@ -88,7 +88,9 @@ internal sealed class CallerRules(MemberChecks members)
         || (!IsLeftToCaller(suspect.Verdict) && HappensForAnyCaller(suspect.Verdict));
 
     private static bool HappensForAnyCaller(Verdict verdict) =>
-        verdict is { IsManifest: true } or { Origin.Source.IsChannel: true } || IsOwnLossOnException(verdict);
+        verdict is { IsManifest: true } or { Origin.Source.IsChannel: true }
+        || IsOwnLossOnException(verdict)
+        || verdict.Example?.Copy.Has(CopyFlags.Overflowed) == true;
 
     /// <summary>No caller can keep an await from failing.</summary>
     private static bool IsOwnLossOnException(Verdict verdict) =>

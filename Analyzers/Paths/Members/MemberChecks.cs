@@ -30,6 +30,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
             LeavesCopies = LeavesCopies,
             SummaryOf = SummaryOf,
             SizeUses = context.SizeFlowsOf(type).Of,
+            SubtractsForOtherCalls = () => context.SizeFlowsOf(type).SubtractsForOtherCalls,
             UsesPool = context.SizeFlowsOf(type).UsesPool,
             Statistics = context.Project.Statistics,
             Observer = context.Project.Observer,
@@ -139,7 +140,9 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
         var hasCopies = CallTree.Contains(entry, HasToDoWithCopies, _ => false) || DealsWithContent(body, entry);
 
         var checksNumbers = MayMisuseNumber(body);
-        var mayHaveFault = hasCopies || mayReportParameter || checksNumbers;
+        var amounts = AmountsOf(method, entry);
+        var mayCountBorrow = amounts is not null && Reaches(entry, instruction => instruction.Op == OpCode.Lend);
+        var mayHaveFault = hasCopies || mayReportParameter || checksNumbers || mayCountBorrow;
         if (suspects.Count == 0 && !mayHaveFault)
             return null;
 
@@ -149,6 +152,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
             Focus = focus,
             Doubt = doubt,
             ChecksNumbers = checksNumbers,
+            Amounts = amounts,
             IsDisposal = nested is null && method.IsDisposal(),
         };
 
@@ -214,7 +218,10 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
                         Refinement.Explore(
                             EntryBuilder.For(context, method, null, copies),
                             EntryBuilder.SiteOf(method),
-                            OptionsFor(method.ContainingType),
+                            OptionsFor(method.ContainingType) with
+                            {
+                                Amounts = AmountsOf(method, body),
+                            },
                             verdict => verdict.IsAboutBorrowedBytes
                         )
                     )
@@ -223,6 +230,31 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
             return explored;
         }
     }
+
+    /// <summary>Null unless the code adds an amount that it may owe back. A counter owes only what the same member also subtracts.</summary>
+    private SizeFlows? AmountsOf(IMethodSymbol method, Function code)
+    {
+        var flows = context.SizeFlowsOf(method.ContainingType);
+        return context.Contracts.HasReports && Reaches(code, MayBeOwed) ? flows : null;
+
+        bool MayBeOwed(Instruction instruction) =>
+            instruction is { Op: OpCode.Report, Data: Accounting { Form: ArgumentForm.Number } how }
+            && (how.Counter is null || flows.IsPaired(how.Argument!));
+    }
+
+    /// <summary>Searches the code and the callees that may count for it. Only a project with a trace pays for lowering all helpers.</summary>
+    private bool Reaches(Function code, Func<Instruction, bool> matches) =>
+        CallTree.Contains(code, matches, callee =>
+            callee.IsFollowable
+            && (callee.Has(CalleeTraits.HandlesCopies) || (context.Contracts.HasTraces && MayCountForCaller(callee)))
+        );
+
+    private bool MayCountForCaller(Callee callee) =>
+        callee.Kind == CalleeKind.Helper
+        || (
+            callee is MethodCallee { Method: var method }
+            && ExtensionBlocks.PassedTo(method).Any(parameter => context.TypeOf(parameter.Type).Has(TypeTraits.Trace))
+        );
 
     /// <summary>That takes a subtraction, and at least one more update.</summary>
     private static bool MayMisuseNumber(Function body)

@@ -195,11 +195,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
             return !field.Owned.IsChannel;
         return disposals.Contains(method, SymbolEqualityComparer.Default)
             || callee.Body is not { } body
-            || CallTree.Contains(body, TakesWithoutWaiting, inner => inner.Kind == CalleeKind.Helper);
-
-        static bool TakesWithoutWaiting(Instruction call) =>
-            call.Data is Callee { Kind: CalleeKind.Inline, Body: { IsAsync: false, IsIterator: false } model }
-            && model.Code.Any(instruction => instruction.Op == OpCode.RemoveAt);
+            || ChannelWorkers.TakesWithoutWaiting(body);
     }
 
     /// <summary>An object whose disposal puts it into a pool lives on with its content.</summary>
@@ -267,6 +263,8 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
                 AllExceptions = false,
                 Reach = Reach.Unlimited,
                 Focus = field.Owned,
+                CancelsWorkers =
+                    methods is [var disposal] && new ChannelWorkers(_context, field).AreCanceledBy(disposal, Methods),
                 BaseMayCallBack = OverridesOfOtherAssemblies.Any(method => MayEmpty(method, field, methods)),
             },
             isWanted: found => found.Kind == FindingKind.Undecided || found.Example?.Kind == ViolationKind.NotDisposed

@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Paths.Members;
 
@@ -30,6 +31,8 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         Func<Verdict, (string Rule, Verdict? Verdict)>[] rules =
         [
             verdict => check is null ? ("", verdict) : new CallerRules(members).Apply(new(check, verdict, [])),
+            verdict =>
+                ("the callee that adds its size shows the loss", IsShownByCallee(verdict, check) ? null : verdict),
             verdict => ("the field may be empty between calls", InScratchField(verdict)),
             verdict =>
                 (
@@ -62,6 +65,24 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
 
         return found;
     }
+
+    /// <summary>A callee that subtracts an amount only on some paths has that fault for any bytes, and is the place to fix it.</summary>
+    public bool IsShownByCallee(Verdict verdict, MemberCheck? caller) =>
+        verdict.Example is { Kind: ViolationKind.Unreleased, Copy: var copy }
+        && (copy.IsCharge ? copy.Origin.Source.Site : copy.AddedAt) is SourceSite amount
+        && caller is not null
+        && amount.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>() is { } adding
+        && Context.Compilation.ContainsSyntaxTree(amount.Tree)
+        && Context
+            .Index.MethodsOf(adding)
+            .Where(callee => !SymbolFacts.Same(callee, caller.Method))
+            .SelectMany(members.ShownFor)
+            .SelectMany(new CallerRules(members).Of)
+            .Any(own =>
+                own is { Doubt: null, Origin.Source: { Loan: Loan.Charge } charge }
+                && own.Kind == verdict.Kind
+                && charge.Site == amount
+            );
 
     public OwnerHistory HistoryOf(INamedTypeSymbol type) =>
         _histories.TryGetValue(type, out var known) ? known : _histories[type] = new(type, members);
@@ -117,7 +138,8 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             .StoredLosses(verdict, check)
             .Select(loss => loss.Copy.StoredIn!)
             .FirstOrDefault(field =>
-                Keepers.IsPassedOn(field, Context) || (verdict.Origin!.Source.IsRented && IsCollectionOfCaller(field))
+                Keepers.IsPassedOn(field, Context)
+                || (MayBeTakenOutElsewhere(verdict.Example!.Copy) && IsCollectionOfCaller(field))
             )
             is { } keeper
             ? verdict with
@@ -134,9 +156,15 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             }
             : verdict;
 
+    /// <summary>Any code that has such a copy can release it, without an attribute: it returns the buffer, or subtracts the size.</summary>
+    private static bool MayBeTakenOutElsewhere(Obligation copy) =>
+        copy.Origin.Source.IsRented || !copy.Layout.NeedsRelease;
+
     /// <summary>Whoever has passed a collection to an object still has it, and may take its elements out.</summary>
     private bool IsCollectionOfCaller(Field field) =>
-        field.Type?.Has(TypeTraits.Resizable) == true && Context.Fields.GetsArgument((ISymbol)field.Member!);
+        field.Type is { } type
+        && (type.IsChannel || type.Has(TypeTraits.Resizable))
+        && Context.Fields.GetsArgument((ISymbol)field.Member!);
 
     /// <summary>Code that counts an object by its <c>[MemoryBytes]</c> may mean the plain bytes which that object has taken over.</summary>
     private Verdict InMeasuredObject(Verdict verdict) =>

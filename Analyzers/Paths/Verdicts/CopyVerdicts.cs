@@ -50,9 +50,13 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
 
     private IEnumerable<Verdict> Decide(ILookup<ViolationKind, Violation> found)
     {
+        // If a copy waits before its count, an error path that throws or releases it has no fault of its own.
+        var queued = Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.Queued]);
+        var isCountedLate = queued is { Doubt: null };
         List<Violation> unreported =
         [
-            .. found[ViolationKind.Unreported].Where(loss => options.AllExceptions || Counts(loss)),
+            .. found[ViolationKind.Unreported]
+                .Where(loss => (options.AllExceptions || Counts(loss)) && !(isCountedLate && IsOnErrorPath(loss))),
         ];
         var report = Best(
             Judge(FindingKind.WrongAmount, found[ViolationKind.WrongAmount]),
@@ -68,7 +72,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
             ReleasedTwice([.. found[ViolationKind.ReleasedTwice]]),
             Judge(FindingKind.UsedAfterRelease, found[ViolationKind.UsedAfterRelease]),
             NotReleased([.. unreleased[true]]),
-            report?.Kind == FindingKind.WrongAmount
+            report?.Kind == FindingKind.WrongAmount || isCountedLate
                 ? null
                 : Judge(FindingKind.ReleasedUnreported, found[ViolationKind.ReleasedUnreported])
         );
@@ -91,7 +95,7 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
                     Site = held.Origin!.Site,
                 }
                 : null,
-            report is null ? Judge(FindingKind.HeldAcrossSuspension, found[ViolationKind.Queued]) : null,
+            report is null || isCountedLate ? queued : null,
             release is { Kind: FindingKind.UsedAfterRelease } or { Kind: FindingKind.ReleasedUnreported, Doubt: null }
                 ? null
                 : Judge(FindingKind.BorrowKept, found[ViolationKind.BorrowKept])
@@ -102,6 +106,10 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
         ];
         return verdicts.OfType<Verdict>();
     }
+
+    private bool IsOnErrorPath(Violation loss) =>
+        loss.Exception is not null
+        || _ends[loss.Copy.Origin.Site].Any(end => end.Node == loss.Node && end.Progress.HasFlag(Progress.Released));
 
     private static IEnumerable<Violation> ReturnedPayload(IEnumerable<Violation> returns) =>
         returns
@@ -168,6 +176,8 @@ internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
     /// <summary>A message prefers a path without an exception. But it must not name one that is in doubt, if the others are the proof.</summary>
     private List<Violation> ThoseThatProve(List<Violation> losses)
     {
+        if (losses.FindAll(loss => loss.Copy.Has(CopyFlags.Overflowed)) is var dropped && ProveLeak(dropped))
+            return dropped;
         var thrown = losses.FindAll(loss => ThrowsOn(loss).Any());
         var normal = losses.FindAll(loss => !ThrowsOn(loss).Any());
         return normal is not [] && ProveLeak(thrown) && !ProveLeak(normal) ? thrown : losses;

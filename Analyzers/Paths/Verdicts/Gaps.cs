@@ -48,7 +48,8 @@ internal static class Gaps
             : run
                 .Copies.Acquisitions.Select(made => made.Source)
                 .FirstOrDefault(source =>
-                    source is { Kind: not AcquisitionKind.Field, Loan: not Loan.Borrow } && !finished.Contains(source)
+                    source is { Kind: not AcquisitionKind.Field, Loan: not (Loan.Borrow or Loan.Charge) }
+                    && !finished.Contains(source)
                 );
     }
 

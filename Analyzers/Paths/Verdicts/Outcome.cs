@@ -97,7 +97,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
 
     /// <summary>A caller may rule out a fault by its arguments, so it has to run a member that has one.</summary>
     private BorrowUse FindBorrowUse() =>
-        Runs is [{ Copies.FillsArgument: false } run]
+        Runs is [{ Copies.FillsArgument: false, Checks.Charges.MayLeaveCharge: false } run]
         && !Verdicts.Exists(verdict => verdict is { IsAboutBorrowedBytes: true, IsSuggestion: false, Doubt: null })
             ? run.Checks.Summary.BorrowUse
             : BorrowUse.Any;

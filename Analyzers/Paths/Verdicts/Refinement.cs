@@ -65,7 +65,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
             IsSliced = true,
             PrefersSummaries = true,
             IsRough = isRough,
-            IsScreening = isRough && options is { ChecksPools: true, ChecksNumbers: false },
+            IsScreening = isRough && options is { ChecksPools: true, ChecksNumbers: false, Amounts: null },
             StatesPerJoin = isRough ? 0 : options.StatesPerJoin,
             Steps = FirstSteps,
         };

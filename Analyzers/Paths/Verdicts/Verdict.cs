@@ -40,6 +40,9 @@ internal sealed record Verdict(FindingKind Kind, Site Site, Origin? Origin)
     /// <summary>The report of an unannotated parameter.</summary>
     public Site? Report { get; init; }
 
+    /// <summary>The unannotated parameter is subtracted, and not reported.</summary>
+    public bool IsAboutRelease { get; init; }
+
     /// <summary>The compiler's symbol for the field or parameter that gets the copy and does not own it.</summary>
     public object? Keeper { get; init; }
 

@@ -16,7 +16,10 @@ internal static class Candidates
     public static IEnumerable<IMethodSymbol> Seeds(SyntaxTree tree, LoweringContext context) =>
         from user in context.Contracts.Names.UsersIn(tree)
         from method in context.Index.MethodsOf(user.Member)
-        where user.Roles.HasFlag(MentionRole.Copy) || MayReportParameter(method, user.Member, user.Roles, context)
+        where
+            user.Roles.HasFlag(MentionRole.Copy)
+            || MayReportParameter(method, user.Member, user.Roles, context)
+            || MayCountBorrow(method, user.Member, user.Roles, context)
         where UsesAnnotatedMember(method, context)
         select method;
 
@@ -54,6 +57,21 @@ internal static class Candidates
         bool IsRead(string size) => context.NamesAround(method).Reaches(declaration, size);
     }
 
+    /// <summary>The member calls a lender that has <c>GrowingOnly</c>. Or it reports a number, and its helper calls one.</summary>
+    private static bool MayCountBorrow(
+        IMethodSymbol method,
+        SyntaxNode declaration,
+        MentionRole roles,
+        LoweringContext context
+    ) =>
+        roles.HasFlag(MentionRole.Lender)
+        || (
+            roles.HasFlag(MentionRole.TakesNumber)
+            && context
+                .Contracts.Names.With(MentionRole.Lender)
+                .Any(lender => context.NamesAround(method).Reaches(declaration, lender))
+        );
+
     /// <summary>A name such as <c>Add</c> or <c>Return</c> seldom means the annotated member. One that cannot be lowered may mean it.</summary>
     private static bool UsesAnnotatedMember(IMethodSymbol method, LoweringContext context) =>
         context.Contracts.For(method) != MemberContract.None
@@ -64,5 +82,5 @@ internal static class Candidates
     private static bool ComesFromAttribute(Instruction instruction) =>
         instruction
             is { Data: Acquisition or Accounting { IsDisposal: false } or Field { Owned: not null } }
-                or { Op: OpCode.Measure or OpCode.Reserve };
+                or { Op: OpCode.Measure or OpCode.Reserve or OpCode.Lend };
 }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Counters.Entries;
 using MemTrace.Analyzers.Counters.Members;
@@ -57,7 +58,9 @@ internal sealed class GroupCheck
         var field = verdict.Origin?.Source;
         var owesOnlyNumbers =
             field is { Layout: ListLayout { Element: CopyLayout { NeedsRelease: false } }, Portion: Portion.None };
-        return verdict is { Doubt: not null, IsManifest: false } && owesOnlyNumbers && _measured.Contains(field!);
+        return verdict is { Doubt: not null, IsManifest: false, Kind: not FindingKind.ContractNotKept }
+            && owesOnlyNumbers
+            && _measured.Contains(field!);
     }
 
     private void CheckAll(FileGroup group)
@@ -82,12 +85,18 @@ internal sealed class GroupCheck
             );
         foreach (var type in Candidates.Types(group, Context))
             CheckCounters(type);
+        Verdicts.AddRange(
+            Candidates
+                .Types(group, Context)
+                .SelectMany(UnannotatedRefunds)
+                .Select(verdict => new FoundVerdict(verdict, null))
+        );
         foreach (var check in Checks)
         {
             var verdicts = WrongTraces(check.Outcome)
                 .Concat(NumberReports(check.Outcome))
                 .Concat(UncheckedSubtractions(check.Outcome))
-                .Concat(OfBorrowers(check.Outcome))
+                .Concat(OfBorrowers(check.Outcome).Where(verdict => !Rules.IsShownByCallee(verdict, check)))
                 .Concat(StaleFields.Check(check, Context, Rules.HistoryOf(check.Method.ContainingType)));
             Verdicts.AddRange(
                 verdicts
@@ -153,6 +162,17 @@ internal sealed class GroupCheck
             decided.Append(failure).OfType<Verdict>().Select(verdict => new FoundVerdict(verdict, check))
         );
     }
+
+    /// <summary>Callers that are out of sight cannot know that such a method subtracts, and so nothing checks their releases.</summary>
+    private IEnumerable<Verdict> UnannotatedRefunds(INamedTypeSymbol budget) =>
+        from parameter in Context.Refunds.ParametersIn(budget)
+        let refund = (IMethodSymbol)parameter.ContainingSymbol
+        where refund.IsVisibleOutside() || refund.IsPolymorphic() || Context.Index.CallersOf(refund).HasDelegate
+        select new Verdict(FindingKind.UnmentionedReport, SourceSite.Of(parameter)!, null)
+        {
+            Variable = parameter.Name,
+            IsAboutRelease = true,
+        };
 
     /// <summary>The releases of a field's content from a trace to which the group reports no copy of that type.</summary>
     private IEnumerable<Verdict> WrongTraces(Outcome seen)

@@ -85,14 +85,13 @@ internal sealed class PathMatch(
             FindingKind.BorrowKept => finding.Kept is { } kept
                 ? IsIn(store.StatementsOfCopy, kept.Location)
                 : store.IsInLocalBuffer && IsAboutBytesIn(store.StatementsOfCopy, finding),
+            FindingKind.HeldAcrossSuspension when finding.Kept is not null => IsAboutBytesIn(
+                store.StatementsOfCopy,
+                finding
+            ),
             FindingKind.HeldAcrossSuspension => store.Verdict.IsLate && IsAboutBytesIn(store.Statements, finding),
             FindingKind.Undecided => store.Verdict.State != HolderState.Uncounted
                 && IsAboutBytesIn(store.Statements, finding),
-            FindingKind.NotReleasedOnEveryPath => store.Verdict.OpenCount is { Addition: var addition }
-                && (
-                    IsAboutBytesIn(store.Statements, finding)
-                    || finding.Path.Any(step => StatementAt(step.Location) == Statements.Around(addition))
-                ),
             _ => false,
         };
 

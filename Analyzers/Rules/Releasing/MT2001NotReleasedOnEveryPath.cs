@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -7,11 +6,4 @@ namespace MemTrace.Analyzers.Rules.Releasing;
 
 /// <summary>Reported bytes that some path, or none, gives back.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT2001NotReleasedOnEveryPath() : FlowRule(Descriptors.MT2001NotReleasedOnEveryPath, FindingKind.NotReleasedOnEveryPath)
-{
-    private protected override void Register(RuleContext context)
-    {
-        base.Register(context);
-        HolderReporting.Register(context, Descriptor);
-    }
-}
+public sealed class MT2001NotReleasedOnEveryPath() : FlowRule(Descriptors.MT2001NotReleasedOnEveryPath, FindingKind.NotReleasedOnEveryPath);

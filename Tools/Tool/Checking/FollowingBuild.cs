@@ -46,10 +46,7 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
         var others = Holders.Holders.Where(holder =>
             !known.Contains((holder.Location, HolderDiagnostic.RuleFor(holder).Id))
         );
-        var skipped = Holders
-            .SkippedSubtractionsIn(_ => true, default)
-            .Where(finding => !known.Contains((finding.Location, finding.Id)));
-        return Holders.For(others, default).Concat(skipped);
+        return Holders.For(others, default);
     }
 
     /// <summary>A checked project can differ from the referenced compilation, because it may lack its baseline.</summary>

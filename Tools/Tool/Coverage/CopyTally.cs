@@ -116,7 +116,7 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
             .Select(origin => (origin.Source, origin.Site));
         foreach (var (source, site) in made.Concat(received))
         {
-            if (source is { Kind: AcquisitionKind.Call, Loan: not Loan.Borrow, IsForeign: false })
+            if (source is { Kind: AcquisitionKind.Call, Loan: not (Loan.Borrow or Loan.Charge), IsForeign: false })
                 _revealed.TryAdd((SourceSite)site, PlaceFinder.SubjectOf(source));
         }
     }

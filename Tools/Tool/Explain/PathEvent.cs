@@ -41,6 +41,7 @@ internal sealed class SeenCopy(Obligation first, CopyLog log)
             { Kind: not AcquisitionKind.Call, Layout: ListLayout } list => $"an element of '{list.Name}'",
             { Kind: AcquisitionKind.Field } field => $"the content of '{field.Name}'",
             { Kind: AcquisitionKind.Parameter } parameter => $"'{parameter.Name}'",
+            { Loan: Loan.Charge } => $"the amount ({origin.Site})",
             { Loan: Loan.Borrow } lender when variable is null => $"the borrow from '{lender.Name}' ({origin.Site})",
             _ => variable is null ? $"the copy from '{origin.Source.Name}' ({origin.Site})" : $"'{variable}'",
         };

@@ -5,7 +5,13 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Holders.States;
 
 /// <summary>Checks that the amount of a count is the size of what a holder gets, and not just some number that is near those bytes.</summary>
-internal sealed class CountAmounts(Solver solver, ShapeTable shapes, PassedFields passed)
+internal sealed class CountAmounts(
+    Solver solver,
+    ShapeTable shapes,
+    PassedFields passed,
+    CountTable counts,
+    Caches caches
+)
 {
     private readonly Elements _elements = new(shapes);
     private readonly Dictionary<Identity, ILookup<AccessSlot, SizeFact>> _storedSizes = [];
@@ -74,9 +80,10 @@ internal sealed class CountAmounts(Solver solver, ShapeTable shapes, PassedField
         if (chain.Payload.Entry is { } entry)
         {
             var counted = all.Where(other => !other.IsEnd).SelectMany(other => other.Terms, (_, term) => term.Buffer);
-            return shapes.BuffersOf(entry).Select(AccessSlot.Of).Except(counted).Any()
-                ? CountGap.SomeBuffers
-                : CountGap.None;
+            var leftOut = shapes.BuffersOf(entry).Select(AccessSlot.Of).Except(counted.OfType<AccessSlot>()).ToList();
+            return leftOut is [] ? CountGap.None
+                : !count.IsScaled && leftOut.Exists(buffer => IsCountedByCache(buffer, chain)) ? CountGap.OtherBuffer
+                : CountGap.SomeBuffers;
         }
 
         var measured = count.Terms.Select(term => term.Buffer!).ToList();
@@ -84,7 +91,17 @@ internal sealed class CountAmounts(Solver solver, ShapeTable shapes, PassedField
             return CountGap.None;
 
         // One buffer may be a view of another, and a multiple of one size may be meant for both.
-        var areSeparate = !count.IsScaled && measured.Append(kept).All(buffer => buffer.Type is IArrayTypeSymbol);
-        return areSeparate ? CountGap.OtherBuffer : CountGap.SomeBuffers;
+        var areSeparate =
+            measured.Append(kept).All(buffer => buffer.Type is IArrayTypeSymbol) || IsCountedByCache(kept, chain);
+        return areSeparate && !count.IsScaled ? CountGap.OtherBuffer : CountGap.SomeBuffers;
     }
+
+    /// <summary>A cache that counts a buffer beside another one says that it is neither small nor a view of that one.</summary>
+    private bool IsCountedByCache(AccessSlot buffer, Chain chain) =>
+        passed.SourceOf(chain).Cache is INamedTypeSymbol cache
+        && caches
+            .StorageOf(cache)
+            .SelectMany(counts.OfStorage)
+            .Select(count => count.Terms.Select(term => term.Buffer).Distinct().ToList())
+            .Any(measured => measured.Count > 1 && measured.Contains(buffer));
 }

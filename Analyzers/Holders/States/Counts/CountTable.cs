@@ -27,6 +27,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     private ILookup<AccessSlot?, Identity> Reads =>
         field ??= _counted.ToLookup(bytes => (bytes.Scope as HolderScope)?.Holder);
 
+    private ILookup<AccessSlot?, Identity> StorageReads =>
+        field ??= _counted.ToLookup(bytes => (bytes.Scope as SourceScope)?.Storage);
+
     private HashSet<SyntaxNode> Explained =>
         field ??= [
             .. solver.Counts.Values.SelectMany(steps => steps).Select(step => step.Node.Sink!.Syntax),
@@ -69,6 +72,9 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
     /// <summary>The counts of what is read from a holder.</summary>
     public List<Count> OfContent(AccessSlot holder) =>
         _ofContent.GetOrCompute(holder, _ => [.. Reads[holder].SelectMany(Of)]);
+
+    /// <summary>The counts that a cache makes of what it reads from its storage, as for an eviction.</summary>
+    public IEnumerable<Count> OfStorage(AccessSlot storage) => StorageReads[storage].SelectMany(Of);
 
     /// <summary>The totals that are computed on demand from a holder's content. They count no single store, so no other list has them.</summary>
     public IEnumerable<Count> TotalsOf(AccessSlot holder) =>

@@ -160,13 +160,18 @@ internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] argumen
     /// <summary>Whether a value leads to a copy, to a size of one, or to code that may deal with one.</summary>
     public bool LeadsToCopies(Value value) =>
         _state.LeadsNowhere(value)
-            ? IsBorrowedByHelper(value)
+            ? IsBorrowedByHelper(value) || MayBeCharged(value)
             : _state.Reach([value], entersOwner: false).Exists(MayMatterToCopy);
 
     private bool MayMatterToCopy(Symbol symbol) =>
         _state[symbol].IsRunnable
         || IsBorrowedByHelper(symbol)
+        || MayBeCharged(symbol)
         || (symbol.LeadsToCopy() && _state.ObligationOf(symbol.Copy) is not null);
+
+    /// <summary>A borrow from a lender with <c>GrowingOnly</c> is no copy, and a callee may count it all the same.</summary>
+    private bool MayBeCharged(Value value) =>
+        _options.Amounts is not null && value is Symbol { Copy: null } && Charges.IsFromBorrow(_state, value);
 
     private bool IsBorrowedByHelper(Value value) =>
         value is Symbol { Role: InputRole.Borrowed } && callee.Kind == CalleeKind.Helper;

@@ -97,8 +97,12 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
 
         // The strongest need decides.
         var needs = Enumerable.Range(0, arguments.Length).Select(_needs.ForArgument).ToList();
-        SpareBorrows(needs);
+        var isCheckedAlone = SpareBorrows(needs);
         var treatment = needs.Append(ForNewCopies()).Min();
+
+        // Its own exploration stands for it. Running it for its result would bring its paths back.
+        if (isCheckedAlone && treatment == Treatment.Borrow && _options.PrefersSummaries)
+            return treatment;
         if (treatment == Treatment.Borrow)
             return new ResultPolicy(path, callee, arguments, _receiver).IsWorthItsResult()
                 ? Treatment.RunForResult
@@ -116,11 +120,11 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         Views.IsOnlySpan(_state, arguments[index], callee.TypeOfArgument(index))
         || (_state.ObligationOf(arguments[index] as Symbol) is not null && _needs.ContractOf(index).OnlyBorrows);
 
-    /// <summary>Takes back the needs of the arguments that are borrows, if the callee leaves those as they were.</summary>
-    private void SpareBorrows(List<Treatment> needs)
+    /// <summary>Takes back the needs of the arguments that are borrows, if the callee leaves those as they were. Returns whether it does.</summary>
+    private bool SpareBorrows(List<Treatment> needs)
     {
         if (needs.TrueForAll(need => need == Treatment.Borrow))
-            return;
+            return false;
         var lent = Enumerable
             .Range(0, arguments.Length)
             .Where(index =>
@@ -130,9 +134,19 @@ internal sealed class CallPolicy(PathRun path, Callee callee, Value[] arguments)
         var isWorthAsking =
             lent.Exists(index => needs[index] != Treatment.Borrow)
             && lent.TrueForAll(index => (_needs.ContractOf(index).Whole & (Effect.Settles | Effect.Returns)) == 0);
-        if (isWorthAsking && BorrowingCall.TrySkip(path, callee, arguments, BorrowUse.Reads))
-            lent.ForEach(index => needs[index] = Treatment.Borrow);
+        var tolerated = _options.PrefersSummaries && lent.TrueForAll(IsOwnCopy) ? BorrowUse.Counts : BorrowUse.Reads;
+        if (!isWorthAsking || !BorrowingCall.TrySkip(path, callee, arguments, tolerated))
+            return false;
+        lent.ForEach(index => needs[index] = Treatment.Borrow);
+        path.Effort.Take(_options.PrefersSummaries ? Shortcuts.Summarized : Shortcuts.None);
+        return true;
     }
+
+    /// <summary>The caller counts such a copy itself, so it seldom relies on what a callee counts for the entries.</summary>
+    private bool IsOwnCopy(int index) =>
+        _state
+            .CopiesBehind([arguments[index]], entersOwner: false)
+            .TrueForAll(copy => _state.ObligationAround(copy).Origin.Source.Loan == Loan.None);
 
     /// <summary>Chooses the summary, if one fits the arguments that the callee does more than borrow.</summary>
     private Treatment BySummary(List<int> affected, Treatment otherwise)

@@ -70,7 +70,7 @@ internal static class Calls
                 )
             );
 
-        if (OwnedLists.TryStartReader(path, callee, arguments))
+        if (OwnedLists.TryStartReader(path, callee, arguments) || OwnedLists.TrySkipReader(path, callee, arguments))
             return;
 
         if (callee.Has(CalleeTraits.Virtual) && receiver?.Source != SymbolSource.Created)

@@ -15,7 +15,13 @@ internal static class Escapes
     {
         var state = path.State;
         var reached = state.Reach(values, entersOwner: false);
-        path.Abandon(state.CopiesBehind(reached, entersOwner: false), doubt);
+
+        // A charge stays checked, because the path may yet subtract it.
+        Recipients.Note(path, reached, new(doubt));
+        path.Abandon(
+            state.CopiesBehind(reached, entersOwner: false).Where(copy => !state.ObligationAround(copy).IsCharge),
+            doubt
+        );
         foreach (var symbol in reached)
         {
             var content = state[symbol];

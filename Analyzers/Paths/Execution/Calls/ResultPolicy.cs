@@ -16,6 +16,8 @@ internal sealed class ResultPolicy(PathRun path, Callee callee, Value[] argument
     {
         if (_state.Frame.OptionalDepth >= MaxOptionalDepth)
             return false;
+        if (MayReturnBorrow())
+            return true;
 
         // Outside the slice, a helper matters only if it ends the path of a copy, or uses one after the call.
         if (IsResultOutsideSlice(path))
@@ -24,6 +26,8 @@ internal sealed class ResultPolicy(PathRun path, Callee callee, Value[] argument
                 && callee.IsSmall
                 && (MayEndPath(callee.Body!) || MayUseArgumentLater(callee.Body!));
 
+        if (callee.ComputesSize && _options.Amounts is not null)
+            return true;
         var readsKnownState = AsksAnalyzedObject() || AsksPartOfOwner(path, callee, receiver) || IsPartOfKnownObject();
         return (callee.Kind == CalleeKind.Helper || readsKnownState || ReadsNewObject())
             && callee.IsSmall
@@ -49,6 +53,13 @@ internal sealed class ResultPolicy(PathRun path, Callee callee, Value[] argument
         var isQuestion = callee.IsFollowable && path.Instruction.Type?.Has(TypeTraits.Boolean) == true;
         return isPart && !isCountedCopy && isQuestion;
     }
+
+    /// <summary>An amount from such a result is a charge. Inference knows only the lenders without <c>GrowingOnly</c>.</summary>
+    private bool MayReturnBorrow() =>
+        _options.Amounts is not null
+        && callee.Kind == CalleeKind.Helper
+        && callee.IsSmall
+        && callee.Body!.Code.Any(step => step.Op == OpCode.Lend);
 
     /// <summary>A loop that gives no result and changes no field adds paths, and nothing that they could know.</summary>
     private bool OnlyComputes(Function body) =>

@@ -16,6 +16,8 @@ internal static class Ledger
 
         if (how.Form == ArgumentForm.Number)
             return;
+        if (path.Instruction.Op is OpCode.Transfer or OpCode.Release)
+            Recipients.Note(path, [value], Recipient.Storage);
         if (
             path.Explorer.Options.Counter is not null
             && path.Instruction.Op == OpCode.Transfer

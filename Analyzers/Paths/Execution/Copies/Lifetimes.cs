@@ -15,6 +15,7 @@ internal static class Lifetimes
                 continue;
             if (
                 IsAbsent(state, copy)
+                || IsEmptyCharge(state, obligation)
                 || ((!obligation.Layout.NeedsRelease || copy.Type!.Has(TypeTraits.Library)) && state.IsEmpty(copy))
             )
                 state.Flag(copy, CopyFlags.Exempt);
@@ -44,7 +45,9 @@ internal static class Lifetimes
             print.Read(path.State);
         foreach (var copy in print.Unreachable)
         {
-            if (path.State.IsOpen(copy) && !IsFateKnown(path.State, copy))
+            // A paired charge proves something only if its call goes on to return.
+            var isPaired = path.State.ObligationOf(copy)?.Has(AmountFlags.OwedIfPaired) == true;
+            if (isPaired || (path.State.IsOpen(copy) && !IsFateKnown(path.State, copy)))
                 path.State.Flag(copy, CopyFlags.Unreachable);
             else
                 Judge(path, copy, null);
@@ -175,6 +178,9 @@ internal static class Lifetimes
         && state[owner][field] == copy
         && state[copy] is { Obligation: { LastEvent: null, LaterUse: null, Kept: null } content }
         && !content.Has(CopyFlags.Abandoned);
+
+    private static bool IsEmptyCharge(State state, Obligation copy) =>
+        copy is { IsCharge: true, LastAmount.Amount: { IsConstant: false } rest } && state.Facts.RangeOf(rest).Max <= 0;
 
     private static bool IsAbsent(State state, Symbol copy) => copy.Holders.Any(state.IsNull);
 }

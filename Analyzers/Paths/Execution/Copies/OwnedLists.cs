@@ -50,15 +50,49 @@ internal static class OwnedLists
         )
             return false;
         state.Set(state.Statics, owner, arguments[position]);
-        arguments[position] = new Symbol(SymbolSource.Input);
-        path.Coverage.Skipped.Add(callee);
-        UnknownCall.Run(path, callee, arguments, onlyBorrows: false);
+        CallWithoutChannel(path, callee, arguments, position);
         return true;
     }
 
+    /// <summary>
+    /// Makes a call that starts a worker on an owned channel. The worker's own check covers that, if all elements are as their owner has
+    /// left them.
+    /// </summary>
+    public static bool TrySkipReader(PathRun path, Callee callee, Value[] arguments)
+    {
+        var (state, options) = (path.State, path.Explorer.Options);
+        var position = Array.FindIndex(arguments, argument =>
+            argument is Symbol { Type.IsChannel: true, OwnerField.Owned.Portion: Portion.None }
+        );
+        var maySkip = MayLeaveElements(options) && options is { PrefersSummaries: true, Suspects.Count: 0 };
+        if (
+            position < 0
+            || !maySkip
+            || callee.ChannelReadFrom(position) is null
+            || !state.CopiesBehind(arguments, entersOwner: false).TrueForAll(IsUntouched)
+        )
+            return false;
+        path.Effort.Take(Shortcuts.Summarized);
+        CallWithoutChannel(path, callee, arguments, position);
+        return true;
+
+        bool IsUntouched(Symbol copy) =>
+            state[copy].Obligation is { IsContent: true, LastEvent: null, RemovedAt: null };
+    }
+
+    private static void CallWithoutChannel(PathRun path, Callee worker, Value[] arguments, int channel)
+    {
+        arguments[channel] = new Symbol(SymbolSource.Input);
+        path.Coverage.Skipped.Add(worker);
+        UnknownCall.Run(path, worker, arguments, onlyBorrows: false);
+    }
+
     /// <summary>A disposal and a history have to show what becomes of the very elements that they start with.</summary>
+    private static bool MayLeaveElements(ExecutionOptions options) =>
+        options is { Reach: not Reach.Unlimited, IsDisposal: false, Counter: null };
+
     private static bool IsShared(PathRun path) =>
-        path.Explorer.Options is { Reach: not Reach.Unlimited, IsDisposal: false, Counter: null }
+        MayLeaveElements(path.Explorer.Options)
         && path.State.Frame.Function is { IsAsync: true, Kind: not FunctionKind.Synthetic };
 
     private static bool IsOwned(Symbol symbol) =>

@@ -26,7 +26,10 @@ internal static class PayloadCopies
     {
         // Formatted text has the characters of the strings in it, and not the bytes of other objects.
         var isFormatted = result is Symbol { Formula.Function: "format" };
-        return Acquire(path, isFormatted ? Array.FindAll(sources, IsText) : sources) ?? result;
+        var copied = isFormatted ? Array.FindAll(sources, IsText) : sources;
+        var copy = Acquire(path, copied) ?? result;
+        Recipients.NoteCopy(path, copy, copied);
+        return copy;
 
         bool IsText(Value source) => source is Symbol { Type: { } type } && type.IsSubtypeOf(((Symbol)result).Type!);
     }
@@ -41,6 +44,8 @@ internal static class PayloadCopies
             return;
         }
 
+        if (DestinationOf(state, target) is { } buffer && buffer.Has(TypeTraits.Growing | TypeTraits.ByteBuffer))
+            Recipients.NoteWrite(path, buffer, sources);
         if (!HasUncountedBytes(state, sources) || DestinationOf(state, target) is not { } destination)
             return;
 

@@ -55,8 +55,8 @@ internal static class Sizes
         // The path may know all that the counter had, as for a new object. Then a last subtraction looks like a reset too.
         foreach (var (dropped, _) in difference.Terms.Where(term => term.Factor < 0))
         {
-            foreach (var size in dropped.Inputs.Where(input => input.IsSizeOfCopy))
-                path.State.Flag(size.Copy!, AmountFlags.SizeStored);
+            foreach (var counted in path.State.CopiesBehind([dropped]))
+                path.State.Flag(counted, AmountFlags.SizeStored);
         }
 
         return value;

@@ -82,7 +82,7 @@ internal static class UnknownValues
     private static Doubt? Confusion(PathRun path, Symbol copy, Symbol value, IrType? type, OpCode op)
     {
         var state = path.State;
-        if (state.ObligationOf(copy) is not { IsBorrow: false } obligation)
+        if (state.ObligationOf(copy) is not { IsBorrow: false, IsCharge: false } obligation)
             return null;
         if (op == OpCode.Dispose && obligation.Layout.Disposal == Disposal.None)
             return null;

@@ -53,12 +53,6 @@ internal sealed class CountedCollections(PathRun path, Symbol list, Field collec
             counted.Raise(counted.EntryOf(store.New), ChangeKind.Inserted);
     }
 
-    public static void NoteUntrackedStore(PathRun path, Symbol list, Value item)
-    {
-        foreach (var check in path.Explorer.Options.Counter is null ? [] : path.Checks)
-            check.OnUntrackedStore(path, new(list, null, null, item));
-    }
-
     /// <summary>Raises the event for the new length of a list that is not counted itself. It may be the size of an element.</summary>
     public static void NoteLength(PathRun path, Symbol list, Value? old)
     {

@@ -168,7 +168,7 @@ internal static class Conditions
         }
 
         var doubt = symbol.Doubt
-            ?? path.State[symbol].Doubt
+            ?? (IsUnionWithCopy(path.State, symbol) ? null : path.State[symbol].Doubt)
             ?? (
                 hasFailedTest && symbol.Type?.Has(TypeTraits.Abstract) == true
                     ? path.DoubtHere(Remedy.TestOnce.For("the type tests may cover all cases"))
@@ -176,6 +176,10 @@ internal static class Conditions
             );
         return ForkOnType(path, value, type, doubt);
     }
+
+    /// <summary>It is not known when other wrappers hold their copy. For a union, the type test tells.</summary>
+    private static bool IsUnionWithCopy(State state, Symbol value) =>
+        state[value].Obligation is { Layout.IsWrapper: true } && value.Type!.Cases.Any();
 
     private static bool ForkOnType(PathRun path, Value value, IrType type, Doubt? doubt)
     {

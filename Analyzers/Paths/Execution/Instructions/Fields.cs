@@ -121,6 +121,7 @@ internal static class Fields
     public static void RaiseStore(PathRun path, Store store)
     {
         CountedCollections.NoteSampledChange(path, store);
+        Recipients.NoteStore(path, store);
 
         // An empty owner matters too, because it may be filled later.
         var mayMatter =
@@ -175,6 +176,7 @@ internal static class Fields
         {
             Unread = Unread.Input,
             Doubt = isBuffer ? null : doubt,
+            IsSlice = path.Instruction.Args.Length > 1 || state[value].IsSlice,
         };
         PayloadCopies.NoteSlice(state, view, path.Arguments());
         return view;

@@ -86,7 +86,7 @@ internal static class Interpreter
             OpCode.Multiply => Arithmetic.Multiply(path, first, second),
             OpCode.Apply => Arithmetic.Apply(path, instruction.Get<string>(), path.Arguments(), type),
             OpCode.Equal or OpCode.Less => Value.Of(path.Compare(first, second)),
-            OpCode.IsType => Value.Of(path.IsType(first, instruction.Get<IrType>())),
+            OpCode.IsType => Value.Of(UnionTests.IsType(path, first, instruction.Get<IrType>())),
             OpCode.New => state.Create(HeapObject.Empty, type),
             OpCode.Clone => Fields.Clone(path, first, instruction.Data as CloneKind?),
             OpCode.Statics => instruction.Data is true ? Fields.Reset(state, state.Statics) : state.Statics,

@@ -115,7 +115,7 @@ internal static class Lists
         )
         {
             var doubt = path.DoubtHere(Remedy.TakeElement.For("the element at this index is not tracked"));
-            CountedCollections.NoteUntrackedStore(path, list, value);
+            NoteUntrackedStore(path, list, value);
             var isBorrow = Borrows.LendersIn(state, value).Count > 0;
             if (!isBorrow)
                 Escapes.Escape(path, [value], doubt with { Keeper = list.DeclaredField });
@@ -152,7 +152,7 @@ internal static class Lists
             state.HasChangedOwner |= list.OwnerField is not null;
             CountedCollections.NoteSampledChange(path, new(list, null, null, value));
             CountedCollections.NoteLength(path, list, length.Plus(-1));
-            CountedCollections.NoteUntrackedStore(path, list, value);
+            NoteUntrackedStore(path, list, value);
         }
         else
         {
@@ -179,6 +179,16 @@ internal static class Lists
             return Value.Null;
         Update(path, list, items.RemoveAt(at), items[at], null);
         return items[at];
+    }
+
+    private static void NoteUntrackedStore(PathRun path, Symbol list, Value item)
+    {
+        var store = new Store(list, null, null, item);
+
+        // A new list that does not know its elements cannot carry them to a later store.
+        Recipients.Note(path, [item], Recipient.Storage);
+        foreach (var check in path.Explorer.Options.Counter is null ? [] : path.Checks)
+            check.OnUntrackedStore(path, store);
     }
 
     /// <summary>Whether an access has nothing to do with copies, and is not worth a fork.</summary>

@@ -174,21 +174,27 @@ internal sealed class ConditionLowering(BodyBuilder code)
         );
         for (var i = 0; i < count; i++)
         {
-            if (pattern.Patterns[i] is ISlicePatternOperation { Pattern: { } rest })
-                Match(rest, code.Places.Slice(value, pattern.InputType, code.Const(i), FromEnd(count - i - 1)), fail);
+            if (pattern.Patterns[i] is ISlicePatternOperation { Pattern: { } rest } range)
+                Match(rest, Rest(range, i), fail);
             else if (pattern.Patterns[i] is not (ISlicePatternOperation or IDiscardPatternOperation) and var part)
-                Match(
-                    part,
-                    code.Emit(
-                        OpCode.Item,
-                        [value, i < slice ? code.Const(i) : FromEnd(count - i)],
-                        type: code.TypeOf(part.InputType)
-                    ),
-                    fail
-                );
+                Match(part, Element(part, i), fail);
         }
 
         Bind(pattern.DeclaredSymbol, value);
+
+        int Rest(ISlicePatternOperation range, int at) =>
+            code.Places.AnnotatedGetterOf(range.SliceSymbol) is { } getter
+                ? code.Places.CallGetter(getter, value)
+                : code.Places.Slice(value, pattern.InputType, code.Const(at), FromEnd(count - at - 1));
+
+        int Element(IPatternOperation part, int at) =>
+            code.Places.AnnotatedGetterOf(pattern.IndexerSymbol) is { } getter
+                ? code.Places.CallGetter(getter, value)
+                : code.Emit(
+                    OpCode.Item,
+                    [value, at < slice ? code.Const(at) : FromEnd(count - at)],
+                    type: code.TypeOf(part.InputType)
+                );
 
         int FromEnd(int distance) => code.Emit(OpCode.Subtract, [length, code.Const(distance)]);
     }

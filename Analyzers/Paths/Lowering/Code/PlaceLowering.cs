@@ -333,20 +333,23 @@ internal sealed class PlaceLowering(BodyBuilder code)
     private Place Length(int list) =>
         new(() => code.Emit(OpCode.Length, [list]), value => code.Store(list, Field.Count, value));
 
-    private Place Indexer(IImplicitIndexerReferenceOperation element) =>
-        (element.IndexerSymbol as IMethodSymbol ?? ((IPropertySymbol)element.IndexerSymbol).GetMethod) is { } method
+    /// <summary>The getter that the compiler calls for <c>shelf[^1]</c> or a list pattern, if its attributes say more than an element does.</summary>
+    public IMethodSymbol? AnnotatedGetterOf(ISymbol? indexer) =>
+        (indexer as IMethodSymbol ?? (indexer as IPropertySymbol)?.GetMethod) is { } method
         && !method.IsLibrary()
         && code.Context.Contracts.For(method) is var contract
         && contract != MemberContract.None
         && !(contract.Lends && !code.Context.Contracts.IsOfCache(method))
-            ? Unknown(
-                code.Calls.Call(
-                    new(
-                        method,
-                        [code.Value(element.Instance), .. method.Parameters.Select(_ => code.Emit(OpCode.Input, []))]
-                    )
-                )
-            )
+            ? method
+            : null;
+
+    /// <summary>Calls such a getter with any index.</summary>
+    public int CallGetter(IMethodSymbol getter, int instance) =>
+        code.Calls.Call(new(getter, [instance, .. getter.Parameters.Select(_ => code.Emit(OpCode.Input, []))]));
+
+    private Place Indexer(IImplicitIndexerReferenceOperation element) =>
+        AnnotatedGetterOf(element.IndexerSymbol) is { } getter
+            ? Unknown(CallGetter(getter, code.Value(element.Instance)))
             : Element(element.Instance, element.Argument, element.Type);
 
     private Place Element(IOperation collection, IOperation index, ITypeSymbol? type)

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Paths.Flows;
 using MemTrace.Analyzers.Paths.Ir;
@@ -24,8 +25,7 @@ internal static class ChannelReaders
         var worker = parameter.ContainingSymbol as IMethodSymbol;
         if (!MayBeRead(parameter, context) || context.Callees.Lower(worker!) is not { } lowered)
             return null;
-        var register = parameter.Ordinal + (worker!.IsStatic ? 0 : 1);
-        var elements = context.Flows.Of(lowered.Body, new FlowStart.Parameter(register));
+        var elements = context.Flows.Of(lowered.Body, new FlowStart.Parameter(parameter.ArgumentIndex()));
         var layout = context.Layouts.OfField(parameter.Type, Portion.None, isMutable: false, isInferred: false);
         var source = new Acquisition(
             AcquisitionKind.Field,

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Tests.Support;
 using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
-namespace MemTrace.Analyzers.Tests.Holders;
+namespace MemTrace.Analyzers.Tests.Paths.Execution;
 
 /// <summary>An amount that is added for an <c>await</c> must be subtracted on every path, also with <c>GrowingOnly</c>.</summary>
 public sealed class SkippedSubtractionTests
@@ -11,6 +11,7 @@ public sealed class SkippedSubtractionTests
     private const string Guarded = $"try {{ {Send} }} finally {{ {Subtract} }}";
 
     [Theory]
+    [InlineData(Send)]
     [InlineData($"if (!peer.CanWrite) return; {Guarded}")]
     [InlineData($"if (!peer.CanWrite) throw new IOException(); {Guarded}")]
     [InlineData($"try {{ {Send} {Subtract} }} catch (IOException) {{ }}")]
@@ -25,6 +26,7 @@ public sealed class SkippedSubtractionTests
 
     [Theory]
     [InlineData(Guarded)]
+    [InlineData($"try {{ {Send} {Subtract} }} catch (IOException) {{ Environment.FailFast(null); }}")]
     [InlineData($"try {{ {Send} }} catch (IOException) {{ }} {Subtract}")]
     [InlineData($"try {{ {Send} }} catch {{ {Subtract} throw; }} {Subtract}")]
     [InlineData($"try {{ {Send} }} catch (IOException) {{ return; }} finally {{ {Subtract} }}")]
@@ -37,8 +39,6 @@ public sealed class SkippedSubtractionTests
 
     [Theory]
     [InlineData($"try {{ {Send} {Subtract} }} catch (IOException) {{ Failed!(copy.Length); }}")]
-    [InlineData($"try {{ {Send} {Subtract} }} catch (IOException) {{ Environment.FailFast(null); }}")]
-    [InlineData(Send)]
     public async Task PathThatMaySettleTheCountOtherwise_IsUndecided(string rest) =>
         Assert.Equal("MT5001", await FindingsAsync(rest));
 
