@@ -55,8 +55,8 @@ public sealed class BaselineTests : IDisposable
         Assert.Equal(0, written.ExitCodeFor(FailOn.Warning));
         Assert.Empty(after.Problems);
         Assert.Equal(
-            [("M:New.M", false), (Entries().Single().Member, true)],
-            after.Findings.Select(finding => (finding.Member, finding.IsSuppressed))
+            [(("MT2001", "M:New.M"), false), (Entries().Single().Key, true)],
+            after.Findings.Select(finding => (finding.CountedAs!.Value, finding.IsSuppressed))
         );
 
         CSharpCompilation Enforced(string text)

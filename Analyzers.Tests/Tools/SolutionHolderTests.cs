@@ -10,7 +10,7 @@ using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
-public sealed class SolutionHolderTests : IDisposable
+public sealed partial class SolutionHolderTests : IDisposable
 {
     private const string Reader =
         HolderRun.Cache
@@ -123,7 +123,7 @@ public sealed class SolutionHolderTests : IDisposable
     }
 
     [Fact]
-    public async Task BaselineThatNamesTheMembers_KeepsItsMeaningAndItsEntries()
+    public async Task BaselineThatNamesTheMembers_KeepsItsMeaning_UntilItIsWrittenAgain()
     {
         var withoutBaseline = Load("App", Reader);
         string[] members = ["M:Reader.Read", "M:Reader.ReadEntry"];
@@ -136,10 +136,7 @@ public sealed class SolutionHolderTests : IDisposable
 
         Assert.Empty((await CheckAsync(Load("App", Reader))).Shown(listsUndecided: true));
         Baseline.Write(await CheckAsync(withoutBaseline));
-        Assert.Equal(
-            ["F:Reader._old", .. members],
-            BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Member).Order()
-        );
+        Assert.Equal(["F:Reader._old"], BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Member).Order());
     }
 
     [Theory]
@@ -228,7 +225,7 @@ public sealed class SolutionHolderTests : IDisposable
         "MT1010/task",
         "partial void M(Stream peer); partial void M(Stream peer) { MORE _ = peer.WriteAsync(cache.Get(1).Data); }"
     )]
-    [InlineData("MT1010/return", "public byte[] P { get { MORE return cache.Bytes(1).ToArray(); } }")]
+    [InlineData("MT1007/return", "public byte[] P { get { MORE return cache.Bytes(1).ToArray(); } }")]
     [InlineData("MT1010/#old", "public void M() { MORE old.Add(cache.Bytes(1)); }")]
     public async Task EntryForAPart_AcceptsNoNewStoreIntoAField(string checkId, string member)
     {
@@ -245,7 +242,7 @@ public sealed class SolutionHolderTests : IDisposable
     }
 
     [Fact]
-    public async Task EntriesForWholeMembersAndTypes_KeepTheirMeaningAndTheirText()
+    public async Task EntriesForWholeMembersAndTypes_KeepTheirMeaning_UntilTheyAreWrittenAgain()
     {
         var source =
             HolderRun.Cache
@@ -272,7 +269,8 @@ public sealed class SolutionHolderTests : IDisposable
 
         Assert.Empty((await CheckAsync(Load("App", source))).Shown(listsUndecided: true));
         Baseline.Write(await CheckAsync(withoutBaseline));
-        Assert.Empty(entries.Except(BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Attribute)));
+        Assert.Empty(entries.Intersect(BaselineFile.Read(BaselineOf("App")).Select(entry => entry.Attribute)));
+        Assert.Empty((await CheckAsync(Load("App", source))).Shown(listsUndecided: true));
     }
 
     [Fact]

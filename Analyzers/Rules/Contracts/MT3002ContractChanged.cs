@@ -23,14 +23,9 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
                 var type = (INamedTypeSymbol)symbol.Symbol;
                 if (type.AllInterfaces.IsEmpty && type.BaseType?.SpecialType != SpecialType.None && !s_ofEveryObject.Any(contracts.MayBeMarked))
                     return;
-                foreach (var member in type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty))
-                {
-                    if (Check(symbol.Compilation, contracts, member) is { } changed)
-                        symbol.ReportDiagnostic(changed);
-                }
-
-                foreach (var diagnostic in CheckInherited(symbol.Compilation, contracts, type))
-                    symbol.ReportDiagnostic(diagnostic);
+                var changed = type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty)
+                    .Select(member => Check(symbol.Compilation, contracts, member)).OfType<Diagnostic>();
+                context.Report([.. changed, .. CheckInherited(symbol.Compilation, contracts, type)], symbol.ReportDiagnostic, symbol.CancellationToken);
             },
             SymbolKind.NamedType);
     }

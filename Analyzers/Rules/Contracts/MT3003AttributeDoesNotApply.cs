@@ -14,15 +14,17 @@ public sealed class MT3003AttributeDoesNotApply() : MemTraceAnalyzer(Descriptors
             return;
 
         var sites = contracts.Sites.ToLookup(static site => site.Attribute.SyntaxTree);
-        context.Start.RegisterSemanticModelAction(file =>
+        context.RegisterFindings(In);
+
+        IEnumerable<Diagnostic> In(SemanticModelAnalysisContext file)
         {
             foreach (var attribute in sites[file.SemanticModel.SyntaxTree].Select(static site => site.Attribute).Distinct())
             {
                 if (AppliedMark.TryFind(file.SemanticModel, attribute, file.CancellationToken) is not { } applied || Applicability.Problem(applied) is not { } problem)
                     continue;
                 var name = "[" + MemoryAttributeNames.ShortName(applied.Mark.Kind) + "]";
-                file.ReportDiagnostic(Diagnostic.Create(Descriptor, attribute.GetLocation(), name, problem));
+                yield return Diagnostic.Create(Descriptor, attribute.GetLocation(), name, problem);
             }
-        });
+        }
     }
 }

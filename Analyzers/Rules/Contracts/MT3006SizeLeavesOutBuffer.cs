@@ -19,7 +19,9 @@ public sealed class MT3006SizeLeavesOutBuffer() : MemTraceAnalyzer(Descriptors.M
         if (sizes.Count == 0)
             return;
 
-        context.Start.RegisterSemanticModelAction(file =>
+        context.RegisterFindings(In);
+
+        IEnumerable<Diagnostic> In(SemanticModelAnalysisContext file)
         {
             foreach (var size in sizes[file.SemanticModel.SyntaxTree])
             {
@@ -27,8 +29,8 @@ public sealed class MT3006SizeLeavesOutBuffer() : MemTraceAnalyzer(Descriptors.M
                     continue;
                 var names = string.Join(", ", buffers.Select(buffer => $"'{buffer.Name}'"));
                 var name = $"{size.ContainingType.Name}.{((size as IMethodSymbol)?.AssociatedSymbol ?? size).Name}";
-                file.ReportDiagnostic(Diagnostic.Create(Descriptor, size.Locations[0], name, names));
+                yield return Diagnostic.Create(Descriptor, size.Locations[0], name, names);
             }
-        });
+        }
     }
 }

@@ -41,6 +41,11 @@ internal sealed class EntryCounts(FoundHolders found, PathMatch paths)
                 ? type.GetMembers().OfType<IFieldSymbol>().Count()
                 : 1,
             { Part: LimitEntries.Paths } => IsNotCheckedInFull() ? 1 : 0,
+            { Part: MemberPart.OtherHolder } => found.Holders.Any(holder =>
+                holder.State >= HolderState.Undecided && MemberPart.Counting(holder)?.Member == target.Member
+            )
+                ? 1
+                : 0,
             { Part: { } part } => HasPart(new(target.Member, part)) ? 1 : 0,
             var entry when entry.IsOf(Descriptors.MT1007BorrowKept) => borrows.Union(behindTarget).Count(),
             _ => holders.Distinct().Count(),

@@ -21,14 +21,14 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     );
 
     /// <summary>Leaves out the entries that have no target, and those for a lender, which can be in any assembly.</summary>
-    public List<EntryTarget> TargetsOf(IEnumerable<HolderEntry> entries)
+    public List<EntryTarget> TargetsOf(IEnumerable<CompiledEntry> entries)
     {
         var all = entries
             .Where(entry => !entry.IsOf(Descriptors.MT5002AnalysisStopped) || entry.Part == LimitEntries.Paths)
             .Distinct()
             .ToList();
         var targets = all.Select(NamedBy).OfType<EntryTarget>().ToList();
-        HashSet<HolderEntry> taken = [.. targets.Select(target => target.Current)];
+        HashSet<(string, string)> taken = [.. targets.Select(target => target.Current.Key)];
 
         // Overloads that have moved together keep their own entries.
         Match(namesake => ParametersOf(namesake.Member) == ParametersOf(namesake.Entry.Member));
@@ -39,11 +39,12 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
         {
             foreach (var entry in all.Except(targets.Select(target => target.Entry)).ToList())
             {
-                var free = NamesakesOf(entry).Where(namesake => fits(namesake) && !taken.Contains(namesake.Current));
+                var free = NamesakesOf(entry)
+                    .Where(namesake => fits(namesake) && !taken.Contains(namesake.Current.Key));
                 if (OnlyHolderAmong([.. free]) is not { } target)
                     continue;
                 targets.Add(target);
-                taken.Add(target.Current);
+                taken.Add(target.Current.Key);
             }
         }
     }
@@ -72,7 +73,7 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
     }
 
     /// <summary>Not every ID leads back to its symbol, so the IDs of the namesakes are compared too.</summary>
-    private EntryTarget? NamedBy(HolderEntry entry) =>
+    private EntryTarget? NamedBy(CompiledEntry entry) =>
         DocumentationCommentId
             .GetSymbolsForDeclarationId(entry.Member, project)
             .Where(symbol => SymbolFacts.Same(symbol.ContainingAssembly, project.Assembly))
@@ -80,7 +81,7 @@ internal sealed class EntryMatch(Compilation project, Func<EntryTarget, int> cou
             .FirstOrDefault()
         ?? NamesakesOf(entry).FirstOrDefault(namesake => !namesake.HasMoved);
 
-    private IEnumerable<EntryTarget> NamesakesOf(HolderEntry entry)
+    private IEnumerable<EntryTarget> NamesakesOf(CompiledEntry entry)
     {
         var names = NamesOf(entry.Member);
         return from type in _types.Value[names.Type]

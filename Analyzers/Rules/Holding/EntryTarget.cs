@@ -8,12 +8,12 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// <param name="Entry">The entry as it is written.</param>
 /// <param name="Symbol">The member or type.</param>
 /// <param name="Member">The ID that names it today.</param>
-internal sealed record EntryTarget(HolderEntry Entry, ISymbol Symbol, string Member)
+internal sealed record EntryTarget(CompiledEntry Entry, ISymbol Symbol, string Member)
 {
     public bool HasMoved => Member != Entry.Member;
 
     /// <summary>The entry as it would be written today.</summary>
-    public HolderEntry Current => Entry with { Member = Member };
+    public CompiledEntry Current => Entry with { Member = Member };
 
     public IEnumerable<SyntaxReference> Declarations =>
         ((Symbol as IMethodSymbol)?.PartialImplementationPart ?? Symbol).DeclaringSyntaxReferences;
@@ -22,8 +22,11 @@ internal sealed record EntryTarget(HolderEntry Entry, ISymbol Symbol, string Mem
         Declarations.Any(code => code.SyntaxTree == place.SourceTree && code.Span.Contains(place.SourceSpan));
 
     public bool MayAcceptStores =>
-        Entry.IsOf(Descriptors.MT1007BorrowKept)
-        || (Entry.IsOf(Descriptors.MT1010UncountedHolder) && Entry.Part is not null);
+        Entry.Max is null
+        && (
+            Entry.IsOf(Descriptors.MT1007BorrowKept)
+            || (Entry.IsOf(Descriptors.MT1010UncountedHolder) && Entry.Part is not null)
+        );
 
     /// <summary>A stored baseline can name the member that copies the bytes or passes them on, in place of their holder.</summary>
     public bool AcceptsStore(Holder holder, HolderStore store)

@@ -13,11 +13,11 @@ internal static class LimitEntries
 
     public static MemberPart? PartFor(Holder limit) => MemberPart.In(limit.Stores[0].Source.OriginalDefinition, Lender);
 
-    public static bool IsOne(HolderEntry entry) =>
+    public static bool IsOne(CompiledEntry entry) =>
         entry.IsOf(Descriptors.MT5002AnalysisStopped) && entry.Part == Lender;
 
     /// <summary>The overloads of a member are one lender, so the parameters do not matter.</summary>
-    public static bool Accepts(HolderEntry entry, Holder limit) =>
+    public static bool Accepts(CompiledEntry entry, Holder limit) =>
         IsOne(entry) && PartFor(limit) is { } part && NameIn(part.Member) == NameIn(entry.Member);
 
     /// <summary><c>M:Shop.Cache.Get``1(System.Int32)</c> gives <c>M:Shop.Cache.Get</c>.</summary>

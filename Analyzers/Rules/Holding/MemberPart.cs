@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -12,9 +13,12 @@ namespace MemTrace.Analyzers.Rules.Holding;
 /// such as <c>MT1010/await</c>. The compiler applies it to nothing, and <see cref="Acceptances"/> reads it.
 /// </remarks>
 /// <param name="Member">The documentation ID of the member or type.</param>
-/// <param name="Name"><c>await</c>, <c>task</c>, <c>buffer</c>, <c>return</c>, <c>lender</c>, <c>paths</c>, <c>store FIELD</c> or <c>#PARAMETER</c>.</param>
+/// <param name="Name"><c>await</c>, <c>task</c>, <c>buffer</c>, <c>return</c>, <c>lender</c>, <c>paths</c>, <c>holder</c>, <c>store FIELD</c> or <c>#PARAMETER</c>.</param>
 internal sealed record MemberPart(string Member, string Name)
 {
+    /// <summary>It keeps the findings about a holder apart from those that the paths have for the same rule and member.</summary>
+    public const string OtherHolder = "holder";
+
     private const string MemberKey = "partOf";
     private const string NameKey = "part";
 
@@ -35,6 +39,11 @@ internal sealed record MemberPart(string Member, string Name)
             HolderKind.Parameter => In(symbol, StoreInto(field: null)),
             _ => null,
         };
+
+    /// <summary>The part whose entry counts a holder. Null for a field whose own declaration accepts it.</summary>
+    public static MemberPart? Counting(Holder holder) =>
+        OfHolder(holder.Kind, holder.Symbol)
+        ?? (holder is { Kind: HolderKind.Field, IsLate: false } ? null : In(holder.Symbol, OtherHolder));
 
     /// <summary>The part of its member that an MT1007 is about.</summary>
     public static MemberPart? OfFinding(Finding kept, SemanticModel model)

@@ -9,5 +9,5 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 public sealed class MT1001NeverReported() : FlowRule(Descriptors.MT1001NeverReported, FindingKind.NeverReported)
 {
     private protected override Finding? Shown(Finding finding, SharedAnalysis analysis, CancellationToken cancellationToken) =>
-        analysis.Holders(cancellationToken).IsAcceptedCopy(finding) ? null : finding;
+        analysis.Holders(cancellationToken).IsAcceptedCopy(finding, cancellationToken) ? null : finding;
 }

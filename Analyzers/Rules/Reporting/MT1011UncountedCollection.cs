@@ -13,14 +13,8 @@ public sealed class MT1011UncountedCollection() : MemTraceAnalyzer(Descriptors.M
         if (!BuildProperties.ChecksBufferCollections(context.Start.Options))
             return;
         var analysis = context.Analysis;
-        context.Start.RegisterSemanticModelAction(file =>
-        {
-            foreach (
-                var finding in analysis
-                    .Collections(file.CancellationToken)
-                    .In(file.SemanticModel.SyntaxTree, file.CancellationToken)
-            )
-                file.ReportDiagnostic(finding);
-        });
+        context.RegisterFindings(file =>
+            analysis.Collections(file.CancellationToken).In(file.SemanticModel.SyntaxTree, file.CancellationToken)
+        );
     }
 }

@@ -29,13 +29,10 @@ public sealed class MT5001CouldNotBeChecked() : FlowRule(Descriptors.MT5001Could
     private static void RegisterFailureOfCollections(RuleContext context)
     {
         var (analysis, first) = (context.Analysis, HolderDiagnostic.FileForFailure(context.Compilation));
-        context.Start.RegisterSemanticModelAction(file =>
-        {
-            if (
-                file.SemanticModel.SyntaxTree == first
-                && analysis.Collections(file.CancellationToken).Failure is { } reason
-            )
-                file.ReportDiagnostic(HolderDiagnostic.Failure(first, "The collections of buffers", reason));
-        });
+        context.RegisterFindings(file =>
+            file.SemanticModel.SyntaxTree == first && analysis.Collections(file.CancellationToken).Failure is { } reason
+                ? [HolderDiagnostic.Failure(first, "The collections of buffers", reason)]
+                : []
+        );
     }
 }

@@ -20,15 +20,15 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
     {
         HolderReporting.Register(context, Descriptor);
         if (HolderReporting.MayHaveHolders(context))
-            context.Start.RegisterSemanticModelAction(file => ReportMembers(context.Analysis, file));
+            context.RegisterFindings(file => OfMembers(context.Analysis, file));
     }
 
     /// <summary>The entry of a baseline is for a <see cref="MemberPart"/>, so that it accepts no limit of a lender in that member.</summary>
-    private void ReportMembers(SharedAnalysis analysis, SemanticModelAnalysisContext file)
+    private IEnumerable<Diagnostic> OfMembers(SharedAnalysis analysis, SemanticModelAnalysisContext file)
     {
         var (model, cancellation) = (file.SemanticModel, file.CancellationToken);
         if (!analysis.Checks(model.SyntaxTree, Descriptor.Id) || GeneratedCode.Is(model.SyntaxTree, model.Compilation))
-            return;
+            yield break;
 
         var options = AnalysisOptions.For(file.Options.AnalyzerConfigOptionsProvider, model.SyntaxTree);
         var unfinished =
@@ -40,10 +40,10 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
             .Where(stop => !GeneratedCode.Contains(stop.Place, analysis.Compilation));
         foreach (var (place, cause) in places.Distinct())
         {
-            var member = MemberAt(place, model, cancellation);
+            var member = EnclosingSymbol.At(place, model.Compilation) ?? model.Compilation.Assembly;
             var part = MemberPart.In(member, LimitEntries.Paths);
             if (!analysis.Holders(cancellation).Acceptances.HasEntryForPart(Descriptor, place, part))
-                file.ReportDiagnostic(DiagnosticFor(member, place, part, cause));
+                yield return DiagnosticFor(member, place, part, cause);
         }
     }
 
@@ -56,17 +56,6 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
         where excess is not null
         let name = member.ChildTokens().FirstOrDefault(token => token.IsKind(SyntaxKind.IdentifierToken))
         select ((name.Parent is null ? member.GetFirstToken() : name).GetLocation(), $"{excess}, and is not checked");
-
-    /// <summary>A lambda or a local function is a part of its member.</summary>
-    private static ISymbol MemberAt(Location place, SemanticModel model, CancellationToken cancellation) =>
-        place
-            .SourceTree!.GetRoot(cancellation)
-            .FindNode(place.SourceSpan)
-            .AncestorsAndSelf()
-            .Where(code => code is MemberDeclarationSyntax or CompilationUnitSyntax)
-            .Select(code => model.GetDeclaredSymbol(code, cancellation))
-            .FirstOrDefault(symbol => symbol is not null)
-        ?? model.Compilation.Assembly;
 
     private Diagnostic DiagnosticFor(ISymbol member, Location place, MemberPart? part, string cause) =>
         Diagnostic.Create(

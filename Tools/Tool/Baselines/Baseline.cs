@@ -1,8 +1,5 @@
-using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Reports;
-using Microsoft.CodeAnalysis;
-using Finding = MemTrace.Tool.Checking.Finding;
 
 namespace MemTrace.Tool.Baselines;
 
@@ -25,109 +22,83 @@ internal static class Baseline
                 continue;
 
             BaselineFile.Write(file.FullPath, entries);
-            var added = entries.ExceptBy(old.Select(KeyOf), KeyOf).Count();
-            var dropped = old.ExceptBy(entries.Select(KeyOf), KeyOf).Count();
+            var added = entries.ExceptBy(old.Select(entry => entry.Key), entry => entry.Key).Count();
+            var dropped = old.ExceptBy(entries.Select(entry => entry.Key), entry => entry.Key).Count();
             notes.Add($"{file.Name}: {Words.Count(entries.Count, "suppression")}, {added} added, {dropped} dropped.");
         }
 
         return result with
         {
             Projects = [.. result.Projects.Select(Suppress)],
-            Accepted = Finding.Merge(files.SelectMany(pair => WithoutEntry(pair.File.Projects, pair.Old))),
+            Accepted = Finding.Merge(files.SelectMany(pair => NewlyAccepted(pair.File, pair.Old))),
             Notes = [.. result.Notes, .. notes.DefaultIfEmpty("No warning needs a baseline.")],
         };
     }
 
-    /// <summary>The positions of the entries that <see cref="Write"/> would keep in a file.</summary>
-    public static IEnumerable<int> NeededEntries(CheckedBaseline file)
+    /// <summary>The number of findings for which each entry of a file is needed, in the order of the entries.</summary>
+    public static List<int> NeedsOf(CheckedBaseline file)
     {
-        var old = file.Read();
-        var kept = Update(old, file).Select(KeyOf).ToHashSet();
-        return Enumerable.Range(0, old.Count).Where(index => kept.Contains(KeyOf(old[index])));
+        var needed = NeededIn(file)
+            .SelectMany(need => need.Accepting, (need, key) => (key, need.Count))
+            .ToLookup(pair => pair.key, pair => pair.Count);
+        return file.Read()
+            .ConvertAll(entry =>
+                file.MayStillApply(entry) || file.AcceptsStores(entry) ? int.MaxValue : needed[entry.Key].Sum()
+            );
     }
 
-    private static IEnumerable<Finding> WithoutEntry(List<ProjectResult> projects, List<BaselineEntry> old) =>
-        from finding in projects.SelectMany(project => project.Findings).Where(NeedsEntry)
-        let named = TargetOf(finding, old)
-        where !old.Exists(entry => KeyOf(entry) == (named.CheckId, named.Member))
-        select finding;
+    /// <summary>The findings of each entry that the old file did not accept.</summary>
+    private static IEnumerable<Finding> NewlyAccepted(CheckedBaseline file, List<BaselineEntry> old)
+    {
+        var stored = old.ToLookup(entry => entry.Key);
+        return from need in NeededIn(file)
+            where !need.Accepting.SelectMany(key => stored[key]).Any(entry => !(entry.Max < need.Count))
+            from finding in need.Findings
+            select finding;
+    }
 
+    private static IEnumerable<EntryNeed> NeededIn(CheckedBaseline file) =>
+        from project in file.Projects
+        from target in project.Targets
+        from finding in target.Findings.Concat(target.BuildWarnings).Where(NeedsEntry)
+        let builds = finding.FoundThrough.Append((project.Path, target.Framework))
+        group new EntryNeed.Sighting(
+            finding,
+            new(project.Path, target.Framework),
+            [.. builds.Select(build => new Build(Folders.Relative(file.Folder, build.Path), build.Framework))]
+        ) by EntryKeys.Of(finding) into same
+        select new EntryNeed([.. same]);
+
+    /// <summary>A stored entry that accepts more than today's findings stays only as long as the check may have missed one.</summary>
     private static List<BaselineEntry> Update(List<BaselineEntry> old, CheckedBaseline file)
     {
-        var found =
-            from project in file.Projects
-            from target in project.Targets
-            from finding in target.Findings.Concat(target.BuildWarnings).Where(NeedsEntry)
-            let builds = finding.FoundThrough.Append((project.Path, target.Framework))
-            let named = TargetOf(finding, old)
-            select new BaselineEntry(
-                named.CheckId,
-                named.Member,
-                BaselineFile.AttributeFor(named.Rule, named.Member, named.CheckId),
-                [.. builds.Select(build => new Build(Folders.Relative(file.Folder, build.Path), build.Framework))]
-            );
-
-        // An old entry comes first, so that its text is kept.
+        var stored = old.ToLookup(entry => entry.Key);
+        var notChecked =
+            from entry in old
+            where file.MayStillApply(entry)
+            select entry with
+            {
+                Builds = [.. entry.Builds.Where(build => file.IsUnchecked(build) || file.MayBeBehindLimit(entry))],
+            };
         return
         [
-            .. old.Select(entry =>
-                    (
-                        Entry: entry with
-                        {
-                            Builds =
-                            [
-                                .. entry.Builds.Where(build => file.IsUnchecked(build) || file.MayBeBehindLimit(entry)),
-                            ],
-                        },
-                        IsNeeded: file.MayStillApply(entry) || file.AcceptsStores(entry)
-                    )
-                )
-                .Concat(found.Select(entry => (Entry: entry, IsNeeded: true)))
-                .GroupBy(pair => KeyOf(pair.Entry))
-                .Where(same => same.Any(pair => pair.IsNeeded))
-                .Select(same =>
-                    same.First().Entry with
-                    {
-                        Builds = [.. same.SelectMany(pair => pair.Entry.Builds).Distinct()],
-                    }
-                ),
+            .. notChecked
+                .Concat(NeededIn(file).Select(need => need.ToEntry(stored)))
+                .GroupBy(entry => entry.Key, (_, same) => Merge([.. same])),
         ];
     }
 
-    /// <summary>A new entry accepts one field, or one part of a member. An older and wider entry stays, with its justification.</summary>
-    private static (DiagnosticDescriptor Rule, string CheckId, string Member) TargetOf(
-        Finding finding,
-        List<BaselineEntry> old
-    )
-    {
-        DiagnosticDescriptor[] withOwnEntries =
-        [
-            Descriptors.MT1011UncountedCollection,
-            Descriptors.MT5002AnalysisStopped,
-        ];
-        var accepting = Array.Find(withOwnEntries, rule => rule.Id == finding.Rule.Id)
-            ?? Descriptors.MT1010UncountedHolder;
-        var ofMember = (finding.Rule, finding.Rule.Id, finding.Member!);
-        return finding switch
+    private static BaselineEntry Merge(List<BaselineEntry> same) =>
+        BaselineFile.WithMax(
+            same[0],
+            same.Exists(entry => entry.Max is null) ? null : same.Max(entry => entry.Max)
+        ) with
         {
-            _ when IsInOld(finding.Rule, finding.Member!) => ofMember,
-            { Holder: { } field } when finding.Part is null || IsInOld(accepting, field) => (
-                accepting,
-                accepting.Id,
-                field
-            ),
-            { Part: { } part } => (accepting, part.CheckId(accepting), part.Member),
-            _ => ofMember,
+            Builds = [.. same.SelectMany(entry => entry.Builds).Distinct()],
         };
 
-        bool IsInOld(DiagnosticDescriptor rule, string member) =>
-            old.Exists(entry => KeyOf(entry) == (rule.Id, member));
-    }
-
     private static bool NeedsEntry(Finding finding) =>
-        finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null };
-
-    private static (string, string) KeyOf(BaselineEntry entry) => (entry.Rule, entry.Member);
+        finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null, CountedAs: not null };
 
     private static ProjectResult Suppress(ProjectResult project)
     {

@@ -1,5 +1,3 @@
-using MemTrace.Analyzers.Rules;
-
 namespace MemTrace.Tool.Baselines;
 
 /// <summary>One <c>SuppressMessage</c> attribute of a baseline.</summary>
@@ -9,10 +7,10 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="Builds">Where the warning was found. Empty if the file does not say.</param>
 internal sealed record BaselineEntry(string Rule, string Member, string Attribute, IReadOnlyList<Build> Builds)
 {
-    /// <summary>Whether it names the finding's member or holder. An entry of MT1010 for a part of a member also accepts MT1007 there.</summary>
-    public bool MayAccept(Checking.Finding finding) =>
-        (Member == finding.Member || Member == finding.Holder || Member == finding.Part?.Member)
-        && (Rule == finding.Rule.Id || Rule.StartsWith(Descriptors.MT1010UncountedHolder.Id, StringComparison.Ordinal));
+    /// <summary>The number of findings that it accepts. Null if it accepts all.</summary>
+    public int? Max { get; init; }
+
+    public (string CheckId, string Member) Key => (Rule, Member);
 }
 
 /// <summary>A project for one target framework. Projects in the same folder share a baseline.</summary>

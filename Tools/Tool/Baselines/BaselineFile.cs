@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -10,6 +11,8 @@ namespace MemTrace.Tool.Baselines;
 internal static partial class BaselineFile
 {
     public const string Name = "MemTrace.Baseline.cs";
+
+    private const string Justification = "Justification";
 
     /// <summary>The first line keeps style analyzers away from the file.</summary>
     private const string Header = """
@@ -66,6 +69,34 @@ internal static partial class BaselineFile
         return entry with { Member = member, Attribute = moved.ToString() };
     }
 
+    /// <summary>Keeps the rest of its text, also a title after the check id.</summary>
+    public static BaselineEntry WithMax(BaselineEntry entry, int? max)
+    {
+        var attribute = AttributeOf(entry);
+        var checkId = attribute.ArgumentList!.Arguments[1].Expression.GetFirstToken();
+        var parts = checkId.ValueText.Split(':', 2);
+        parts[0] = new CompiledEntry(entry.Rule, entry.Member, max).Text;
+        var changed = attribute.Parent!.ReplaceToken(
+            checkId,
+            SyntaxFactory.Literal(string.Join(':', parts)).WithTriviaFrom(checkId)
+        );
+        return entry with { Max = max, Attribute = changed.ToString() };
+    }
+
+    /// <summary>Gives a new entry the justification of one that it replaces.</summary>
+    public static BaselineEntry WithJustificationOf(BaselineEntry entry, BaselineEntry replaced)
+    {
+        var attribute = AttributeOf(entry);
+        return ArgumentOf(AttributeOf(replaced), Justification) is { } given
+            ? entry with
+            {
+                Attribute = attribute
+                    .Parent!.ReplaceNode(ArgumentOf(attribute, Justification)!, given.WithoutTrivia())
+                    .ToString(),
+            }
+            : entry;
+    }
+
     /// <summary>Deletes the file if there is no entry.</summary>
     public static void Write(string path, IReadOnlyList<BaselineEntry> entries)
     {
@@ -82,6 +113,12 @@ internal static partial class BaselineFile
         else
             OutputFile.Save(file.ChangeTo(text));
     }
+
+    private static AttributeSyntax AttributeOf(BaselineEntry entry) =>
+        SyntaxFactory.ParseCompilationUnit(entry.Attribute).AttributeLists[0].Attributes[0];
+
+    private static AttributeArgumentSyntax? ArgumentOf(AttributeSyntax attribute, string name) =>
+        attribute.ArgumentList!.Arguments.FirstOrDefault(argument => argument.NameEquals?.Name.Identifier.Text == name);
 
     private static List<BaselineEntry> EntriesOf(CompilationUnitSyntax root) =>
         [.. root.AttributeLists.Select(EntryOf).OfType<BaselineEntry>()];
@@ -105,17 +142,17 @@ internal static partial class BaselineFile
 
     private static BaselineEntry? EntryOf(AttributeListSyntax list)
     {
-        if (list.Attributes is not [{ ArgumentList.Arguments: [_, var check, ..] arguments }])
+        if (list.Attributes is not [{ ArgumentList.Arguments: [_, var check, ..] } attribute])
             return null;
-        var target = arguments.FirstOrDefault(argument => argument.NameEquals?.Name.Identifier.Text == "Target");
-        if (TextOf(check) is not { } rule || TextOf(target) is not ['~', _, ..] member)
+        if (TextOf(check) is not { } rule || TextOf(ArgumentOf(attribute, "Target")) is not ['~', _, ..] member)
             return null;
 
         var builds =
             from match in BuildList().Matches(list.GetTrailingTrivia().ToString().Trim().TrimStart('/'))
             from framework in match.Groups["frameworks"].Value.Split(", ")
             select new Build(match.Groups["project"].Value.Trim(), framework);
-        return new(rule.Split(':')[0], member[1..], list.ToString(), [.. builds]);
+        var entry = CompiledEntry.Parse(rule, member[1..]);
+        return new(entry.CheckId, entry.Member, list.ToString(), [.. builds]) { Max = entry.Max };
 
         static string? TextOf(AttributeArgumentSyntax? argument) =>
             (argument?.Expression as LiteralExpressionSyntax)?.Token.Value as string;

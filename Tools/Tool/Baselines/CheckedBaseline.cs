@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Checking;
 
 namespace MemTrace.Tool.Baselines;
@@ -10,10 +9,10 @@ namespace MemTrace.Tool.Baselines;
 internal sealed class CheckedBaseline(string path, List<ProjectResult> projects, SolutionResult solution)
 {
     /// <summary>An entry is found by its written target, and by that of today.</summary>
-    private readonly ILookup<HolderEntry, EntryUse> _uses = projects
+    private readonly ILookup<(string, string), EntryUse> _uses = projects
         .SelectMany(project => project.Targets)
         .SelectMany(target => target.EntryUses)
-        .SelectMany(use => new[] { use.Entry, use.Entry with { Member = use.Member } }, (use, key) => (use, key))
+        .SelectMany(use => new[] { use.Entry.Key, (use.Entry.CheckId, use.Member) }, (use, key) => (use, key))
         .ToLookup(pair => pair.key, pair => pair.use);
 
     public string FullPath => path;
@@ -40,13 +39,12 @@ internal sealed class CheckedBaseline(string path, List<ProjectResult> projects,
     /// <summary>Names the entries that have followed a move, and those that accept nothing.</summary>
     public IEnumerable<string> Notes()
     {
-        var findings = projects.SelectMany(project => project.Targets).SelectMany(target => target.Findings).ToList();
+        var findings = projects.SelectMany(project => project.Targets).SelectMany(target => target.Findings);
+        var named = findings.SelectMany(EntryKeys.Accepting).ToHashSet();
         foreach (var entry in BaselineFile.EntriesIn(path))
         {
             var subject = $"{Name}: the entry {entry.Rule} for '{entry.Member}'";
-            var isInUse =
-                UsesOf(entry).Any(use => use.HasHolder)
-                || findings.Exists(finding => finding.Rule.Id == entry.Rule && finding.Member == entry.Member);
+            var isInUse = UsesOf(entry).Any(use => use.HasHolder) || named.Contains(entry.Key);
             if (!isInUse && !MayStillApply(entry))
                 yield return $"{subject} accepts nothing in this check.";
             else if (NewTargetOf(entry) is { } member)
@@ -85,5 +83,5 @@ internal sealed class CheckedBaseline(string path, List<ProjectResult> projects,
     private bool HasUncheckedBuild(BaselineEntry entry) =>
         entry.Builds.Count > 0 ? entry.Builds.Any(IsUnchecked) : !projects.TrueForAll(IsCheckedInFull);
 
-    private IEnumerable<EntryUse> UsesOf(BaselineEntry entry) => _uses[new(entry.Rule, entry.Member)];
+    private IEnumerable<EntryUse> UsesOf(BaselineEntry entry) => _uses[entry.Key];
 }

@@ -9,7 +9,7 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="Member">The ID that names its target today.</param>
 /// <param name="HasHolder">Whether it accepts a holder there.</param>
 /// <param name="MayBeBehindLimit">The analysis has stopped early, and has no verdict there. An entry does not name its lender.</param>
-internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder, bool MayBeBehindLimit)
+internal sealed record EntryUse(CompiledEntry Entry, string Member, bool HasHolder, bool MayBeBehindLimit)
 {
     /// <inheritdoc cref="EntryTarget.AcceptsStore"/>
     public bool AcceptsStores { get; init; }
@@ -21,9 +21,9 @@ internal sealed record EntryUse(HolderEntry Entry, string Member, bool HasHolder
             return [];
         var entries = BaselineFile
             .EntriesIn(BaselineFile.PathFor(project.Path))
-            .Select(entry => HolderEntry.Of(entry.Rule, entry.Member))
-            .OfType<HolderEntry>()
-            .Concat(HolderEntry.AllOf(linked))
+            .Select(entry => new CompiledEntry(entry.Rule, entry.Member, entry.Max))
+            .Concat(CompiledEntry.AllOf(linked))
+            .Where(entry => entry.IsForHolder)
             .ToList();
         var hasStopped = holders.Failure is not null || holders.Holders.Any(holder => holder.IsLimit);
         var ofHolders =

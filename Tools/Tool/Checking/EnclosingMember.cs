@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Tool.Checking;
 
@@ -11,16 +11,7 @@ internal static class EnclosingMember
     /// <summary>The documentation ID of the innermost member or type that a <c>SuppressMessage</c> can name, or null.</summary>
     public static string? IdAt(Location location, Compilation compilation)
     {
-        if (location.SourceTree is not { } tree)
-            return null;
-
-        var model = compilation.GetSemanticModel(tree);
-        var innermost = tree.GetRoot()
-            .FindNode(location.SourceSpan, getInnermostNodeForTie: true)
-            .AncestorsAndSelf()
-            .Select(node => DeclaredBy(node, model))
-            .FirstOrDefault(symbol => symbol is not null);
-        for (var symbol = innermost; symbol is not null; symbol = symbol.ContainingType)
+        for (var symbol = EnclosingSymbol.At(location, compilation); symbol is not null; symbol = symbol.ContainingType)
         {
             // Not every ID leads back to its symbol. That of a partial member names the part without the body.
             if (
@@ -44,17 +35,4 @@ internal static class EnclosingMember
         && compilation.ContainsSyntaxTree(file)
             ? IdAt(declared, compilation)
             : null;
-
-    private static ISymbol? DeclaredBy(SyntaxNode node, SemanticModel model) =>
-        node switch
-        {
-            BaseFieldDeclarationSyntax { Declaration.Variables: [var first, ..] } => model.GetDeclaredSymbol(first),
-            VariableDeclaratorSyntax { Parent.Parent: BaseFieldDeclarationSyntax }
-            or BaseMethodDeclarationSyntax
-            or BasePropertyDeclarationSyntax
-            or BaseTypeDeclarationSyntax
-            or DelegateDeclarationSyntax
-            or CompilationUnitSyntax => model.GetDeclaredSymbol(node),
-            _ => null,
-        };
 }

@@ -32,6 +32,9 @@ internal sealed record Finding(
     /// <summary>What a baseline accepts for it, if a suppression would accept other holders too.</summary>
     public MemberPart? Part { get; init; }
 
+    /// <inheritdoc cref="Allowances.KeyOf"/>
+    public (string CheckId, string Member)? CountedAs { get; init; }
+
     /// <summary>The annotated member that its bytes come from, such as <c>PageCache.Get</c>. Null if that is not known.</summary>
     public string? Source { get; init; }
 
@@ -92,6 +95,7 @@ internal sealed record Finding(
             IsSuppressed = diagnostic.IsSuppressed,
             Holder = EnclosingMember.IdOfHolder(diagnostic, compilation),
             Part = MemberPart.From(diagnostic),
+            CountedAs = Allowances.KeyOf(diagnostic, compilation),
             Source = diagnostic.Properties.GetValueOrDefault(FindingProperties.Lender),
             LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
             IsLaterReport = LaterReports.IsOne(diagnostic),

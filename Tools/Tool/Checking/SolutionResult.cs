@@ -19,9 +19,15 @@ internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult
     /// Those entries, and the findings that the source suppresses. An entry counts once, because the analyzer does not say how many
     /// stores it accepts.
     /// </summary>
-    public int Suppressed =>
-        Baseline.Count
-        + Findings.Count(finding => finding.IsSuppressed && !Baseline.Any(entry => entry.MayAccept(finding)));
+    public int Suppressed
+    {
+        get
+        {
+            var keys = Baseline.Select(entry => entry.Key).ToHashSet();
+            return Baseline.Count
+                + Findings.Count(finding => finding.IsSuppressed && !keys.Overlaps(EntryKeys.Accepting(finding)));
+        }
+    }
 
     /// <summary>Null if the check is not about caches.</summary>
     public CheckScope? Scope { get; init; }

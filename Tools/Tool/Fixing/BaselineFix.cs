@@ -33,20 +33,37 @@ internal sealed class BaselineFix(Solution loaded)
             .Join(CheckedBaseline.AllOf(after), old => old.FullPath, now => now.FullPath, ValueTuple.Create);
         foreach (var (old, now) in files)
         {
-            var dropped = Baseline.NeededEntries(old).Except(Baseline.NeededEntries(now)).ToList();
-            if (dropped is [] || SolutionEdits.DocumentsOf(old.FullPath, loaded).FirstOrDefault() is not { } document)
+            var fixedEntries = Baseline
+                .NeedsOf(old)
+                .Zip(Baseline.NeedsOf(now))
+                .Index()
+                .Where(needs => needs.Item.Second < needs.Item.First)
+                .ToList();
+            if (
+                fixedEntries is []
+                || SolutionEdits.DocumentsOf(old.FullPath, loaded).FirstOrDefault() is not { } document
+            )
                 continue;
             var (text, root) = (
                 await document.GetTextAsync(),
                 (CompilationUnitSyntax)(await document.GetSyntaxRootAsync())!
             );
-            var removals = root
-                .AttributeLists.Where((_, index) => dropped.Contains(index))
-                .Select(entry => new TextChange(TextSpan.FromBounds(entry.SpanStart, entry.FullSpan.End), ""));
-            edits.Add(new(old.FullPath, text, text.WithChanges(removals)));
+            var entries = BaselineFile.Read(old.FullPath);
+            var changes = fixedEntries
+                .SelectMany(needs => Shrink(entries[needs.Index], root.AttributeLists[needs.Index], needs.Item.Second))
+                .ToList();
+            if (changes is [])
+                continue;
+            edits.Add(new(old.FullPath, text, text.WithChanges(changes)));
             edits[^1].ThrowIfUnwritable();
         }
 
         return edits;
     }
+
+    /// <summary>Drops an entry, or lowers its number to the findings that are left.</summary>
+    private static IEnumerable<TextChange> Shrink(BaselineEntry entry, AttributeListSyntax code, int left) =>
+        left == 0 ? [new(TextSpan.FromBounds(code.SpanStart, code.FullSpan.End), "")]
+        : left < entry.Max ? [new(code.Span, BaselineFile.WithMax(entry, left).Attribute)]
+        : [];
 }

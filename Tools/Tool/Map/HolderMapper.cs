@@ -65,7 +65,7 @@ internal sealed class HolderMapper(HolderFindings findings)
     /// <summary>No check shows a holder in generated code.</summary>
     private bool IsAccepted(Holder holder, HolderStore store) =>
         findings.IsGenerated(holder)
-        || findings.Acceptances.Cover(holder)
+        || findings.IsAccepted(holder, default)
         || findings.Acceptances.HasEntryForStore(holder, store);
 
     private StoreVerdict VerdictOfPaths(HolderStore store)
