@@ -142,6 +142,10 @@ internal sealed class Fault
     /// <summary>Whether a diagnostic is an MT1010 or MT1011, or the MT5001 of a holder.</summary>
     public static bool IsHolderFinding(Diagnostic diagnostic) => diagnostic.Properties.ContainsKey(FindingProperties.Holder);
 
+    /// <summary>Whether the fix of a diagnostic writes, moves or corrects a report.</summary>
+    public static bool NeedsReport(Diagnostic diagnostic) =>
+        diagnostic.Descriptor.Category == RuleCategory.Reporting && diagnostic.Id != Descriptors.MT1004ReportedTwice.Id;
+
     public static bool HaveSameHolder(Diagnostic one, Diagnostic other) =>
         one.Properties.TryGetValue(FindingProperties.Holder, out var holder) && other.Properties.Contains(FindingProperties.Holder, holder);
 

@@ -28,6 +28,9 @@ internal sealed record FixProposal(string Title, string Key, IEnumerable<SourceE
     /// <summary>The edit takes a copy in place of a borrow, so it is not held to <see cref="CountingCheck"/>.</summary>
     public bool CopiesBorrow { get; init; }
 
+    /// <summary>The edit may change code in other files of the project, which is then checked too.</summary>
+    public bool EditsCodeOfOtherFiles { get; init; }
+
     public bool EditsOnlyAttributes => Reach == FixReach.Member;
 
     /// <summary>Whether this is one of several proposals that differ only in their trace. Fix All never applies those.</summary>

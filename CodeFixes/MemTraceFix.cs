@@ -4,7 +4,6 @@ using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
@@ -15,7 +14,7 @@ namespace MemTrace.CodeFixes;
 
 /// <summary>
 /// Base of all fixes. A fix only proposes edits, the best first. An action is offered as soon as it has an edit. When the user
-/// chooses it, <see cref="DocumentFixer"/> applies the first edit that passes the check. Only the fix of a holder is checked before.
+/// chooses it, <see cref="DocumentFixer"/> applies the first edit that passes the check. Only a fix that starts a count is checked before.
 /// </summary>
 public abstract class MemTraceFix : CodeFixProvider
 {
@@ -63,6 +62,20 @@ public abstract class MemTraceFix : CodeFixProvider
             .Where(static proposal => proposal.Edits.Any());
     }
 
+    /// <summary>Whether the light bulb offers nothing before the action with that key.</summary>
+    internal async Task<bool> OffersFirstAsync(AnalyzedDocument document, Diagnostic finding, string key, CancellationToken cancellationToken)
+    {
+        foreach (var proposal in ProposalsFor(document, finding, cancellationToken))
+        {
+            if (proposal.Key == key)
+                return true;
+            if (await ActionAsync(document, finding, proposal, proposal.Key, cancellationToken).ConfigureAwait(false) is not null)
+                return false;
+        }
+
+        return false;
+    }
+
     /// <summary>What the fix would do, the best first; none where it knows nothing to do.</summary>
     private protected abstract IEnumerable<FixProposal> Propose(Fault fault);
 
@@ -91,28 +104,34 @@ public abstract class MemTraceFix : CodeFixProvider
             var changes = best.Changes;
             if (offered.Exists(other => other.SequenceEqual(changes)))
                 continue;
-            offered.Add(changes);
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
             var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
             var title = best.OutlivesDispose ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
             if (best.HasUnreadCounter)
                 title += ", which nothing reads yet";
-            context.RegisterCodeFix(await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false), shown);
+            if (await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false) is not { } action)
+                continue;
+            offered.Add(changes);
+            context.RegisterCodeFix(action, shown);
         }
     }
 
     /// <summary>
-    /// Whether an edit counts a holder depends on its whole chain, which the proposal has not seen. So it is checked at once, and the
-    /// title tells of a failure, because some editors show no preview.
+    /// Whether a new count is right depends on all paths of its copy, or on the whole chain of its holder, which the proposal has not
+    /// seen. So it is offered only if it passes the check.
     /// </summary>
-    private async Task<CodeAction> ActionAsync(AnalyzedDocument document, Diagnostic finding, FixProposal proposal, string? key, CancellationToken cancellationToken)
+    private static bool IsCheckedFirst(Diagnostic finding, FixProposal proposal) =>
+        Fault.IsHolderFinding(finding) || (Fault.NeedsReport(finding) && !proposal.EditsOnlyAttributes);
+
+    /// <summary>Null if the proposal is not offered.</summary>
+    private async Task<CodeAction?> ActionAsync(AnalyzedDocument document, Diagnostic finding, FixProposal proposal, string? key, CancellationToken cancellationToken)
     {
-        if (!finding.Properties.ContainsKey(FindingProperties.Holder))
+        if (!IsCheckedFirst(finding, proposal))
             return CodeAction.Create(proposal.Title, async token => (await ApplyAsync(document, finding, proposal.Key, token).ConfigureAwait(false)).Solution, key);
 
         var (solution, failure) = await ApplyAsync(document, finding, proposal.Key, cancellationToken).ConfigureAwait(false);
-        return CodeAction.Create(failure is null ? proposal.Title : $"Cannot apply \"{proposal.Title}\", because {failure}", _ => Task.FromResult(solution), key);
+        return failure is null ? CodeAction.Create(proposal.Title, _ => Task.FromResult(solution), key) : null;
     }
 
     private async Task<(Solution Solution, string? Failure)> ApplyAsync(AnalyzedDocument document, Diagnostic diagnostic, string key, CancellationToken cancellationToken)

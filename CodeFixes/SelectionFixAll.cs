@@ -12,7 +12,7 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
     public override async Task<CodeAction?> GetFixAsync(FixAllContext fixAllContext)
     {
         var selection = await SelectionAsync(fixAllContext).ConfigureAwait(false);
-        var key = AsksForAnyAction(fixAllContext, selection)
+        var key = await AsksForAnyActionAsync(fixAllContext, selection).ConfigureAwait(false)
             ? null
             : FixProposal.KeyWithoutTrace(fixAllContext.CodeActionEquivalenceKey!);
         var run = new FixAllRun(fix, key, fixAllContext.CancellationToken);
@@ -34,15 +34,23 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
     /// <c>dotnet format</c> asks once for each rule, for the whole solution, with the key of the first action at the first
     /// diagnostic. Nobody chose that action, so each finding gets the action that suits it.
     /// </summary>
-    private bool AsksForAnyAction(FixAllContext context, List<SelectedFindings> selection) =>
-        context.CodeActionEquivalenceKey is not { } key
-        || (
-            context.Scope == FixAllScope.Solution
-            && selection.Find(file => file.Source.Document.Id == context.Document?.Id) is var (source, findings)
-            && findings.Any(finding =>
-                fix.ProposalsFor(source, finding, context.CancellationToken).FirstOrDefault()?.Key == key
-            )
-        );
+    private async Task<bool> AsksForAnyActionAsync(FixAllContext context, List<SelectedFindings> selection)
+    {
+        if (context.CodeActionEquivalenceKey is not { } key)
+            return true;
+        if (
+            context.Scope != FixAllScope.Solution
+            || selection.Find(file => file.Source.Document.Id == context.Document?.Id) is not var (source, findings)
+        )
+            return false;
+        foreach (var finding in findings)
+        {
+            if (await fix.OffersFirstAsync(source, finding, key, context.CancellationToken).ConfigureAwait(false))
+                return true;
+        }
+
+        return false;
+    }
 
     private static async Task<List<SelectedFindings>> SelectionAsync(FixAllContext context)
     {

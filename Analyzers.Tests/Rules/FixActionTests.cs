@@ -136,29 +136,43 @@ public sealed class FixActionTests
         "the fix cannot write code here that the compiler accepts. Its edit would cause CS0165: "
     )]
     [InlineData(
-        "class C { void Run(Cache cache, bool early) { var lease = cache.RentReported(); if (early) lease.Dispose(); Sink.Flag(); lease.Dispose(); } }",
-        "it would cause MT2001: "
-    )]
-    [InlineData(
         "class C { void Run(Cache cache, Trace trace) { var batch = cache.Take(); trace.Add((short)batch.Count); } }",
-        "MT1005 would remain."
+        null
     )]
-    public async Task EditThatFailsItsCheck_ChangesNothingAndSaysWhy(string source, string reason)
+    public async Task ReportThatFailsItsCheck_IsNotOffered(string source, string? reason)
     {
         (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(source);
 
+        Assert.DoesNotContain(actions, action =>
+            action.EquivalenceKey is "MemTrace.MT1001.Report" or "MemTrace.MT1005.Checked"
+        );
+        if (reason is not null)
+            Assert.StartsWith(
+                reason,
+                Assert.Single(await FixRefusals.OfAsync(workspace, "MT1001")),
+                StringComparison.Ordinal
+            );
+    }
+
+    [Fact]
+    public async Task OtherEditThatFailsItsCheck_ChangesNothingAndSaysWhy()
+    {
+        const string Source =
+            "class C { void Run(Cache cache, bool early) { var lease = cache.RentReported(); if (early) lease.Dispose(); Sink.Flag(); lease.Dispose(); } }";
+        (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(Source);
+
         await workspace.ApplyAsync(actions[^1]);
 
-        Assert.Equal(source, await workspace.TextAsync());
+        Assert.Equal(Source, await workspace.TextAsync());
         Assert.StartsWith(
-            "This fix changes nothing, because " + reason,
+            "This fix changes nothing, because it would cause MT2001: ",
             Assert.Single(await workspace.WarningsAsync()),
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public async Task FixThatSettlesOnlySomePaths_ChangesNothing()
+    public async Task FixThatSettlesOnlySomePaths_IsNotOffered()
     {
         // A statement fits before 'return', but not before a throw expression.
         const string Source = """
@@ -174,12 +188,9 @@ public sealed class FixActionTests
                 }
             }
             """;
-        (FixWorkspace workspace, IReadOnlyList<CodeAction> actions) = await OpenAsync(Source);
+        (_, IReadOnlyList<CodeAction> actions) = await OpenAsync(Source);
 
-        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == "MemTrace.MT1002.Path"));
-
-        Assert.Equal(Source, await workspace.TextAsync());
-        Assert.Single(await workspace.WarningsAsync());
+        Assert.Equal("MemTrace.MT1002.Once", Assert.Single(actions).EquivalenceKey);
     }
 
     private static async Task<(FixWorkspace, IReadOnlyList<CodeAction>)> OpenAsync(string source)

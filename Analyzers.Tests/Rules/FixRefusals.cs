@@ -17,7 +17,7 @@ internal sealed class FixRefusals : FixHost
         AnalyzedDocument source = (await AnalyzedDocument.OfAsync(workspace.Document(0), host, default))!;
         Diagnostic[] findings = [.. (await source.ShownAsync(default)).Where(finding => finding.Id == rule)];
         Assert.NotEmpty(findings);
-        var run = new FixAllRun(FixWorkspace.FixOf(rule)!, rule == "MT2008" ? null : FieldFix.Key, default);
+        var run = new FixAllRun(FixWorkspace.FixOf(rule)!, rule is "MT1010" or "MT1011" ? FieldFix.Key : null, default);
 
         Solution after = await run.FixAsync(source.Document.Project.Solution, [new(source, findings)]);
 

@@ -58,8 +58,16 @@ public sealed partial class MT1005FixTests
             public int Run()
             {
                 var batch = source.Take();
-                trace.Add(batch.TotalBytes);
-                return batch.Count;
+                var batchBytes = batch.TotalBytes;
+                trace.Add(batchBytes);
+                try
+                {
+                    return batch.Count;
+                }
+                finally
+                {
+                    trace.Subtract(batchBytes);
+                }
             }
         }
         """);

@@ -111,7 +111,7 @@ public sealed class MT1010Tests
         ""
     )]
     [InlineData("var next = _items.Dequeue(); return peer.WriteAsync(next).AsTask();", "")]
-    public async Task RemovedElementThatNoFinallyBlockCovers_GetsNoCount_AndTheTitleSaysWhy(
+    public async Task RemovedElementThatNoFinallyBlockCovers_GetsNoCount_AndTheRefusalSaysWhy(
         string send,
         string modifier = "async"
     )
@@ -119,7 +119,8 @@ public sealed class MT1010Tests
         FixWorkspace workspace = await QueueWithAsync($"public {modifier} Task Send(Stream peer) {{ {send} }}");
         Diagnostic finding = (await workspace.FindingsAsync())[0];
 
-        Assert.Matches("^Cannot apply .* is still used by a task", (await workspace.ActionsAsync(finding))[0].Title);
+        Assert.DoesNotContain(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == FieldFix.Key);
+        Assert.Contains("is still used by a task", (await FixRefusals.OfAsync(workspace, "MT1010"))[0]);
         Assert.False(await workspace.FormatAsync("MT1010", one => one.Location == finding.Location));
     }
 

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeActions;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
@@ -6,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Rules;
 public sealed class StoredAmountFixTests
 {
     private const string Report = "trace.Report(committed);";
-    private const string WholeSize = "committed.TotalBytes";
+    private const string OutOfSight = "code that the fix cannot follow may subtract the stored amount";
     private const string Readers = """
         private static long Take(ref long bytes) { var taken = bytes; bytes = 0; return taken; }
             private static long Peek(in long bytes) => bytes;
@@ -59,7 +60,7 @@ public sealed class StoredAmountFixTests
     }
 
     [Theory, MemberData(nameof(Carriers))]
-    public async Task SubtractionInAnotherFile_GetsTheWholeSize(string carrier)
+    public async Task SubtractionInAnotherFile_IsRemoved(string carrier)
     {
         var source = new ApplyQueueSource("local", carrier, "inline").Text;
         var split = source.LastIndexOf("    public ", StringComparison.Ordinal);
@@ -69,25 +70,100 @@ public sealed class StoredAmountFixTests
             "public sealed partial class ApplyQueue\n{\n" + source[split..]
         );
 
-        Assert.Contains(WholeSize, text);
+        Assert.Contains(Report, text);
+    }
+
+    [Fact]
+    public async Task PublicTask_ThatTheProjectSubtracts_BecomesAReportOfTheCopy() =>
+        Assert.Contains(
+            Report,
+            await RepairAsync(
+                With("public Work Peek() => _waiting.Peek();").Replace("private sealed record", "public sealed record")
+            )
+        );
+
+    [Theory]
+    [InlineData("trace.Subtract(task.Bytes);")]
+    [InlineData("var (_, bytes) = task; trace.Subtract(bytes);")]
+    [InlineData("if (task is ApplyTask(_, var bytes)) trace.Subtract(bytes);")]
+    public async Task TaskOfTwoProducersAndAConsumer_IsRepairedInAllTheirFiles(string subtraction)
+    {
+        const string Task = """
+            public sealed record ApplyTask([property: OwnsMemory(MemoryPortion.None)] CachedEntries Entries, long Bytes) : IDisposable
+            {
+                public void Dispose() => Entries.Dispose();
+            }
+            """;
+        const string Queue = """
+            public sealed class ApplyQueue(EntryCache cache, MemoryTrace trace)
+            {
+                [OwnsMemory(MemoryPortion.None)]
+                private readonly Queue<ApplyTask> _waiting = [];
+
+                public void Schedule(long first, long end) =>
+                    _waiting.Enqueue(first == 1 ? new Leader(cache, trace).Commit(first, end) : new Follower(cache, trace).Commit(first, end));
+
+                public void ApplyAll()
+                {
+                    while (_waiting.TryDequeue(out var task))
+                        new Worker(trace).Finish(task);
+                }
+            }
+            """;
+        var worker = $$"""
+            public sealed class Worker(MemoryTrace trace)
+            {
+                public void Finish([OwnsMemory(MemoryPortion.None)] ApplyTask task)
+                {
+                    {{subtraction}}
+                    task.Dispose();
+                }
+            }
+            """;
+
+        Assert.Contains(Report, await RepairAsync(Producer("Leader"), Producer("Follower"), worker, Task, Queue));
+
+        static string Producer(string name) =>
+            $$"""
+                public sealed class {{name}}(EntryCache cache, MemoryTrace trace)
+                {
+                    [TracksMemory(MemoryPortion.None)]
+                    public ApplyTask Commit(long first, long end)
+                    {
+                        var committed = cache.CopyRange(first, end);
+                        long bytes = committed.DanglingBytes;
+                        trace.Add(bytes);
+                        return new ApplyTask(committed, bytes);
+                    }
+                }
+                """;
     }
 
     [Theory]
-    [InlineData("trace.Subtract(work.Bytes);", "Action<long> release = trace.Subtract;\nrelease(work.Bytes);")]
     [InlineData(
+        OutOfSight,
+        "trace.Subtract(work.Bytes);",
+        "Action<long> release = trace.Subtract;\nrelease(work.Bytes);"
+    )]
+    [InlineData(
+        "the fix cannot remove 'trace.Subtract(bytes)'",
         "trace.Subtract(work.Bytes);",
         "Release(work.Bytes);",
         "public void Release(long bytes) => trace.Subtract(bytes);"
     )]
     [InlineData(
+        "the code that adds or subtracts the stored amount also gets other numbers",
         "trace.Subtract(work.Bytes);",
         "Release(work.Bytes);\ntrace.Add(8);\nRelease(8);",
         "private void Release(long bytes) => trace.Subtract(bytes);"
     )]
-    [InlineData("private sealed record", "public sealed record", "public Work Peek() => _waiting.Peek();")]
-    [InlineData("trace.Add(bytes);", "if (!trace.TryAdd(bytes))\n{\ncommitted.Dispose();\nreturn;\n}")]
-    public async Task AmountThatMustStayANumber_GetsTheWholeSize(string old, string code, string member = "") =>
-        Assert.Contains(WholeSize, await RepairAsync(With(member).Replace(old, code)));
+    [InlineData(
+        "no report of the copy can take the place of 'trace.TryAdd(bytes)'",
+        "trace.Add(bytes);",
+        "if (!trace.TryAdd(bytes))\n{\ncommitted.Dispose();\nreturn;\n}"
+    )]
+    public async Task AmountThatMustStayANumber_IsRefused(string cause, string old, string code, string member = "") =>
+        Assert.StartsWith(cause, await RefusalAsync(With(member).Replace(old, code)));
 
     [Theory]
     [InlineData("trace.Subtract(work.Bytes);", "trace.Subtract(Math.Max(0, work.Bytes));")]
@@ -120,31 +196,31 @@ public sealed class StoredAmountFixTests
         var text = await RepairAsync(With(member).Replace(old, code));
 
         Assert.Contains(Report, text);
-        Assert.DoesNotContain(WholeSize, text);
+        Assert.Contains("DanglingBytes", text);
     }
 
     [Theory, MemberData(nameof(ReadsByReference))]
-    public async Task AmountThatIsReadByReference_GetsTheWholeSize(string read, string subtraction)
+    public async Task AmountThatIsReadByReference_IsNotSubtractedWithoutItsAddition(string read, string subtraction)
     {
         var source = new ApplyQueueSource("local", "class", subtraction).Text;
 
-        var text = await RepairAsync(
+        var cause = await RefusalAsync(
             source
                 .Replace("work.Bytes", read)
                 .Replace("public long Bytes { get; }", "public long Bytes;")
                 .Replace("    public int Applied", $"    {Readers}\n\n    public int Applied")
         );
 
-        Assert.Contains(WholeSize, text);
+        Assert.StartsWith(OutOfSight, cause);
     }
 
     [Theory]
     [InlineData("_sizes = [];", "_sizes = [];\npublic IEnumerable<long> Sizes => _sizes;")]
     [InlineData("_sizes = [];", "_sizes = Shared;\npublic static Queue<long> Shared { get; } = [];")]
-    public async Task SecondQueue_ThatOtherCodeCanReach_GetsTheWholeSize(string old, string code) =>
-        Assert.Contains(
-            WholeSize,
-            await RepairAsync(new ApplyQueueSource("repeated", "second queue", "inline").Text.Replace(old, code))
+    public async Task SecondQueue_ThatOtherCodeCanReach_IsRefused(string old, string code) =>
+        Assert.StartsWith(
+            OutOfSight,
+            await RefusalAsync(new ApplyQueueSource("repeated", "second queue", "inline").Text.Replace(old, code))
         );
 
     [Fact]
@@ -170,28 +246,7 @@ public sealed class StoredAmountFixTests
                 }
             """;
 
-        Assert.DoesNotContain("DanglingBytes", await RepairAsync(With(Second)));
-    }
-
-    [Theory]
-    [InlineData("Dangling += bytes;")]
-    [InlineData("Dangling = bytes;")]
-    [InlineData("Dangling = Math.Max(Dangling, bytes / 1024);")]
-    [InlineData("Observer?.Invoke(bytes);")]
-    public async Task WholeSize_ThatOtherCodeWouldSee_NeedsAReview(string use)
-    {
-        var source = With(
-                "public long Dangling;\npublic Action<long>? Observer;\npublic Work Peek() => _waiting.Peek();"
-            )
-            .Replace("trace.Add(bytes);", "trace.Add(bytes);\n" + use)
-            .Replace("private sealed record", "public sealed record");
-        var workspace = await CreateAsync(source);
-
-        Assert.False(await workspace.FormatAsync("MT1003"));
-        var actions = await workspace.ActionsAsync(
-            (await workspace.FindingsAsync()).Single(finding => finding.Id == "MT1003")
-        );
-        Assert.Equal("Store the whole size of 'committed'", Assert.Single(actions).Title);
+        Assert.Contains("trace.Report(again);", await RepairAsync(With(Second)));
     }
 
     private static string With(string member) =>
@@ -202,12 +257,26 @@ public sealed class StoredAmountFixTests
     private static async Task<string?> RunAsync(params string[] files) =>
         await ApplyQueueRun.FaultAsync(await (await CreateAsync(files)).LoadAsync());
 
+    private static async Task<IReadOnlyList<CodeAction>> ActionsAsync(FixWorkspace workspace) =>
+        await workspace.ActionsAsync((await workspace.FindingsAsync()).First(finding => finding.Id == "MT1003"));
+
+    /// <summary>Returns the cause, once it is clear that the light bulb offers nothing either.</summary>
+    private static async Task<string> RefusalAsync(string source)
+    {
+        var workspace = await CreateAsync(source);
+        Assert.Empty(await ActionsAsync(workspace));
+        return Assert.Single(await FixRefusals.OfAsync(workspace, "MT1003"));
+    }
+
     /// <summary>Returns the first file, once a run has shown that its count was wrong and is now right.</summary>
     private static async Task<string> RepairAsync(params string[] files)
     {
         var workspace = await CreateAsync(files);
         Assert.NotNull(await ApplyQueueRun.FaultAsync(await workspace.LoadAsync()));
 
+        // Fix All changes no file without a finding.
+        if (files.Length > 1)
+            await workspace.ApplyAsync(Assert.Single(await ActionsAsync(workspace)));
         await workspace.FormatAllAsync();
 
         var text = await workspace.TextAsync();

@@ -170,6 +170,108 @@ public sealed partial class SolutionFixTests
         Assert.Contains("cannot be watched, because " + reason, Assert.Single(result.Left).Reason);
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(
+        "public class Other(ITrace trace) { public void Drop(Work work) => trace.Subtract(work.Bytes); }",
+        false
+    )]
+    public async Task StoredAmount_IsRemovedFromAnotherFile_UnlessAnotherProjectHasItToo(string dependent, bool isFixed)
+    {
+        const string Worker = """
+            public sealed class Worker(ITrace trace)
+            {
+                public void Finish([MemTrace.OwnsMemory(MemTrace.MemoryPortion.None)] Work work)
+                {
+                    trace.Subtract(work.Bytes);
+                    work.Dispose();
+                }
+            }
+            """;
+        _solution.Add(
+            "Core",
+            """
+            using MemTrace;
+            public interface ILease : IDisposable
+            {
+                [MemoryBytes(MemoryPortion.Dangling)] long Dangling { get; }
+                [MemoryBytes] long Total { get; }
+                [ReleasesMemory] new void Dispose();
+            }
+            public interface ILog { [TracksMemory] ILease Copy(); }
+            public interface ITrace
+            {
+                void Add([ReportsMemory] long bytes);
+                void Subtract([ReleasesMemory] long bytes);
+                void Report([ReportsMemory] ILease lease);
+            }
+            public sealed record Work([property: OwnsMemory(MemoryPortion.None)] ILease Lease, long Bytes) : IDisposable
+            {
+                public void Dispose() => Lease.Dispose();
+            }
+            public sealed class Scheduler(ILog log, ITrace trace)
+            {
+                [TracksMemory(MemoryPortion.None)]
+                public Work Schedule()
+                {
+                    var lease = log.Copy();
+                    long bytes = lease.Dangling;
+                    trace.Add(bytes);
+                    return new Work(lease, bytes);
+                }
+            }
+            """
+        );
+        var path = _solution.PathOf("Worker");
+        File.WriteAllText(path, Worker);
+        _solution.Solution = _solution
+            .DocumentOf("Core")
+            .Project.AddDocument("Worker.cs", Worker, filePath: path)
+            .Project.Solution;
+        _solution.Add("App", dependent, "Core");
+
+        var result = await FixAsync();
+
+        Assert.Equal(isFixed ? [_solution.PathOf("Core"), path] : [], result.Files.Select(file => file.Path));
+        Assert.All(result.Files, file => Assert.DoesNotMatch(@"trace\.(Add|Subtract)", $"{file.After}"));
+        Assert.Equal(isFixed, result.Left.Count == 0);
+    }
+
+    [Fact]
+    public async Task IncludeBaseline_LowersTheNumberOfAnEntryThatItHasFixedInPart()
+    {
+        _solution.Add(
+            "App",
+            """
+            public sealed class Block { [MemTrace.MemoryBytes] public long Bytes => 1; }
+            public interface ITable { [MemTrace.TracksMemory] Block Take(); }
+            public interface ITotal { void Add([MemTrace.ReportsMemory] long bytes); }
+            public sealed class Reader(ITable table)
+            {
+                public void Read()
+                {
+                    Action<ITotal> counted = total => { var first = table.Take(); };
+                    Action withoutTrace = () => { var second = table.Take(); };
+                }
+            }
+            """
+        );
+        var path = Path.Combine(_solution.Folder, BaselineFile.Name);
+        File.WriteAllText(path, EntryFor(2));
+        _solution.Solution = _solution
+            .DocumentOf("App")
+            .Project.AddDocument(BaselineFile.Name, File.ReadAllText(path), filePath: path)
+            .Project.Solution;
+
+        var result = await FixAsync(includesBaseline: true);
+
+        Assert.Equal(EntryFor(1), $"{result.Files.Single(file => file.Path == path).After}");
+
+        static string EntryFor(int findings) =>
+            BaselineFile.AttributeFor(Descriptors.MT1001NeverReported, "M:Reader.Read", $"MT1001 max {findings}")
+            + " // App.csproj (NET)\n";
+    }
+
     [Fact]
     public async Task IncludeBaseline_DropsOnlyTheEntriesThatItHasFixed()
     {

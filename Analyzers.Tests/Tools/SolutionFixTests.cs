@@ -202,7 +202,7 @@ public sealed partial class SolutionFixTests : IDisposable
     }
 
     [Fact]
-    public async Task SkippedSubtraction_OfBytesThatThePathsDoNotFollow_IsRefused()
+    public async Task SkippedSubtraction_OfAnAmountFromABorrow_MovesIntoAFinallyBlock()
     {
         const string Sender = """
             using System.IO;
@@ -223,8 +223,11 @@ public sealed partial class SolutionFixTests : IDisposable
 
         var result = await FixAsync();
 
-        Assert.Empty(result.Files);
-        Assert.Contains("Move the subtraction into a 'finally' block", ReportOf(result));
+        Assert.Empty(result.Left);
+        Assert.Matches(
+            @"(?s)catch .*finally\s*{\s*trace.Subtract\(copy.Length\);",
+            $"{Assert.Single(result.Files).After}"
+        );
     }
 
     [Fact]

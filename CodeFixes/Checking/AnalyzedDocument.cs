@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -65,6 +66,8 @@ internal sealed class AnalyzedDocument
     public SourceLayout Layout => _layout ??= new SourceLayout(Text, Root);
 
     public ThisStyle ThisStyle => _thisStyle ??= new ThisStyle(Root);
+
+    public UnannotatedRefunds Refunds => field ??= new(Model.Compilation, Contracts);
 
     public UnconstructedObjects Unconstructed => field ??= new(
         [Model.Compilation, .. Model.Compilation.References.OfType<CompilationReference>().Select(static other => other.Compilation).OfType<CSharpCompilation>()], CancellationToken.None);

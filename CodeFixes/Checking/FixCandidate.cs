@@ -13,8 +13,14 @@ internal sealed record FixCandidate(FixProposal Proposal, SourceEdit Edit, Immut
     /// <summary>Whether it is enough that the edit fixes the path which the finding shows.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether the edit may cause MT2001, because a release is added next.</summary>
+    /// <summary>Whether the edit may cause MT2001 or MT2002, because a release is added next.</summary>
     public bool IsReleasedNext { get; init; }
+
+    public bool ChangesCodeOfOtherFiles => Proposal.EditsCodeOfOtherFiles && Edit.Others.Count > 0;
+
+    /// <summary>Whether one check can judge both. That of <see cref="OtherFiles"/> knows only one edit.</summary>
+    public bool CanJoin(FixCandidate other) =>
+        Proposal.Reach == other.Proposal.Reach && !ChangesCodeOfOtherFiles && !other.ChangesCodeOfOtherFiles;
 
     /// <summary>The result of the <see cref="CountingCheck"/>. A candidate is checked again whenever another one in its batch fails.</summary>
     public Task<string?> WhatElseItDoesAsync(CancellationToken cancellationToken) =>

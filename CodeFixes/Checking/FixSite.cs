@@ -30,9 +30,13 @@ internal sealed class FixSite
     )
     {
         (_source, Original, Finding, _propose) = (source, finding, finding, propose);
+        WritesReport = Fault.NeedsReport(finding);
         _candidates = Candidates().GetEnumerator();
         Next();
     }
+
+    /// <summary>Whether it writes a report, or completes a fix that does. No exception may then skip the release.</summary>
+    public bool WritesReport { get; init; }
 
     /// <summary>The finding before any edit.</summary>
     public Diagnostic Original { get; }
@@ -130,9 +134,17 @@ internal sealed class FixSite
         other.AdditionalLocations is [var acquisition, ..]
         && Finding!.AdditionalLocations.FirstOrDefault()?.SourceSpan == acquisition.SourceSpan;
 
+    /// <summary>Whether a new finding is a missing release that a further edit must add. It does not ask for itself again.</summary>
+    public bool OwesReleaseFor(Diagnostic added) =>
+        added.Id != Original.Id
+        && (
+            added.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
+            || (WritesReport && added.Id == Descriptors.MT2002NotReleasedOnException.Id)
+        );
+
     public void Reject(Objection objection)
     {
-        var lacksRelease = objection.Diagnostic?.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id;
+        var lacksRelease = objection.Diagnostic is { } added && OwesReleaseFor(added);
         if (lacksRelease && Candidate is { Proposal.MayNeedRelease: true, IsReleasedNext: false })
             _firstStep ??= Candidate with { IsReleasedNext = true };
         Reject(objection.Reason);

@@ -13,7 +13,7 @@ internal static class BaseDeclarations
     /// </summary>
     public static IReadOnlyList<SyntaxNode>? Of(Fault fault, SyntaxNode declaration)
     {
-        if (fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) is not { } symbol)
+        if (fault.Source.Beside(declaration.SyntaxTree)?.Model.GetDeclaredSymbol(declaration, fault.CancellationToken) is not { } symbol)
             return [];
         var found = new List<SyntaxNode>();
         var open = new Queue<ISymbol>([symbol]);

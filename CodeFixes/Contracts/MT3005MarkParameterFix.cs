@@ -2,34 +2,62 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 
 namespace MemTrace.CodeFixes.Contracts;
 
-/// <summary>Marks a parameter that the member reports.</summary>
+/// <summary>Marks a parameter that the member reports, and those that release the same number.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MT3005MarkParameterFix)), Shared]
 public sealed class MT3005MarkParameterFix() : MemTraceFix("MT3005")
 {
+    private const string Key = "MemTrace.MT3005.Mark";
+
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        yield return new FixProposal($"Add [ReportsMemory] to '{fault.Node.FirstAncestorOrSelf<ParameterSyntax>()?.Identifier.ValueText}'", "MemTrace.MT3005.Mark", Edits(fault), FixReach.Member)
+        if (fault.Node.FirstAncestorOrSelf<ParameterSyntax>() is not { } parameter || fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken) is not IParameterSymbol symbol)
+            yield break;
+        var name = parameter.Identifier.ValueText;
+        if (fault.Source.Refunds.Contains(symbol))
         {
-            NeedsReview = fault.Node.FirstAncestorOrSelf<ParameterSyntax>() is { } parameter
-                && Ownership.HasUnclearResult(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!),
-        };
+            yield return new FixProposal($"Add [ReleasesMemory] to '{name}'", Key, [WithReleases(new SourceEdit(fault.Source), fault, [parameter])], FixReach.Member);
+            yield break;
+        }
+
+        var refunds = RefundsOf(fault, Edits(fault, parameter).First(), symbol);
+        var title = $"Add [ReportsMemory] to '{name}'" + (refunds is [] ? string.Empty : ", and [ReleasesMemory] where it is subtracted");
+        // Fix All edits one file. A refund in another part of the type then gets its own finding.
+        var edits = new[] { refunds, refunds.FindAll(fault.Source.Root.Contains) }.SelectMany(some => Edits(fault, parameter).Select(edit => WithReleases(edit, fault, some)));
+        yield return new FixProposal(title, Key, edits, FixReach.Member) { NeedsReview = Ownership.HasUnclearResult(symbol) };
     }
 
-    private static IEnumerable<SourceEdit> Edits(Fault fault)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, ParameterSyntax parameter)
     {
-        if (fault.Node.AncestorsAndSelf().OfType<ParameterSyntax>().FirstOrDefault() is not { } parameter)
-            yield break;
         var mark = MarkEdits.Text(MemoryAttributeKind.Reports, PortionOf(fault.In(parameter)), Ownership.WhenOf(fault.Source.Model.GetDeclaredSymbol(parameter, fault.CancellationToken)!));
         yield return new SourceEdit(fault.Source).Add(parameter, mark);
-        if (parameter.Parent is BaseParameterListSyntax { Parent: MemberDeclarationSyntax member } list && BaseDeclarations.Of(fault, member) is { Count: > 0 } above)
-            yield return HandOn.Marked(fault, [parameter, .. BaseDeclarations.Parameters(above, list.Parameters.IndexOf(parameter))], mark);
+        if (WithBases(fault, parameter) is [_, _, ..] all)
+            yield return HandOn.Marked(fault, all, mark);
     }
+
+    /// <summary>Without their attribute, callers in other projects would report a number that nothing seems to release.</summary>
+    private static List<ParameterSyntax> RefundsOf(Fault fault, SourceEdit annotated, IParameterSymbol charge) => !NumericTypes.IsNumeric(charge.Type)
+        ? []
+        : [.. UnannotatedRefunds.After(annotated, charge.ContainingType, fault.CancellationToken)
+            .SelectMany(static refund => refund.DeclaringSyntaxReferences.Take(1))
+            .Where(code => fault.Source.Beside(code.SyntaxTree) is not null)
+            .Select(code => (ParameterSyntax)code.GetSyntax(fault.CancellationToken))];
+
+    private static SourceEdit WithReleases(SourceEdit edit, Fault fault, List<ParameterSyntax> refunds) => refunds
+        .SelectMany(refund => WithBases(fault, refund))
+        .Distinct()
+        .Aggregate(edit, static (all, parameter) => all.Add(parameter, MarkEdits.Text(MemoryAttributeKind.Releases, MemoryPortion.All)));
+
+    private static List<ParameterSyntax> WithBases(Fault fault, ParameterSyntax parameter) =>
+        parameter.Parent is BaseParameterListSyntax { Parent: MemberDeclarationSyntax member } list && BaseDeclarations.Of(fault, member) is { } above
+            ? [parameter, .. BaseDeclarations.Parameters(above, list.Parameters.IndexOf(parameter))]
+            : [parameter];
 
     /// <summary>What the member reports of it: nobody checks later whether the mark says too much.</summary>
     private static MemoryPortion PortionOf(Fault fault)

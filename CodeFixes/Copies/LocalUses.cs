@@ -5,6 +5,7 @@ using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.CodeFixes.Copies;
 
@@ -46,6 +47,42 @@ internal static class LocalUses
                     || IsInserted(fault, use)
                 )
             );
+
+    /// <summary>Whether the copy, or a new object around it, is stored, returned or passed to an owner.</summary>
+    public static bool IsTransferred(Fault fault) =>
+        All(fault)
+            .OfType<ExpressionSyntax>()
+            .Any(use =>
+                IsTransferred(
+                    fault,
+                    ValueOf.Outermost(use, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken)
+                )
+            );
+
+    private static bool IsTransferred(Fault fault, ExpressionSyntax value) =>
+        value.Parent switch
+        {
+            ReturnStatementSyntax or YieldStatementSyntax or ArrowExpressionClauseSyntax => true,
+            AssignmentExpressionSyntax store when store.Right == value => fault.SymbolOf(store.Left)
+                is IFieldSymbol
+                    or IPropertySymbol
+                    or IParameterSymbol,
+            ArgumentSyntax argument when OwnerOf(fault, argument) is not null => true,
+            ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsTransferred(fault, tuple),
+            ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax wrapper } => IsTransferred(
+                fault,
+                wrapper
+            ),
+            _ => IsInserted(fault, value),
+        };
+
+    /// <summary>The method that takes over an argument. Null if it only borrows it.</summary>
+    public static ISymbol? OwnerOf(Fault fault, ArgumentSyntax argument) =>
+        fault.Source.Model.GetOperation(argument, fault.CancellationToken)
+            is IArgumentOperation { Parameter: { } parameter }
+        && fault.Source.Contracts.For(parameter.ContainingSymbol).Parameter(parameter.Ordinal).Owns is not null
+            ? parameter.ContainingSymbol
+            : null;
 
     /// <summary>
     /// Whether only a number or a span is taken from the value, or a call is done with it when it completes. Unless it is pinned,

@@ -53,7 +53,7 @@ internal sealed class MemoryCalls
     public static IEnumerable<InvocationExpressionSyntax> InType(Fault fault, Func<ITypeSymbol, MemoryMarks, bool> fits) =>
         fault.Type.DescendantNodes().OfType<InvocationExpressionSyntax>().Where(call =>
             fault.Source.Model.GetSymbolInfo(call, fault.CancellationToken).Symbol is IMethodSymbol { ReducedFrom: null, Parameters: [var first, ..] } method
-            && fits(first.Type, fault.Source.Contracts.For(method).Parameter(0)));
+            && fits(first.Type, fault.Source.Refunds.ContractOf(first)));
 
     /// <summary>The trace of a call: its receiver, or else the method.</summary>
     public TraceName TraceOf(MemoryCall call) => call.Argument is null ? new TraceName(string.Empty) : new TraceIdentities(_fault).NameOf(call.Node, call.Method);
@@ -93,7 +93,7 @@ internal sealed class MemoryCalls
             // Of `copy!` the operation is the copy.
             if (argument.Parameter is not { } parameter || argument.Syntax.FirstAncestorOrSelf<ArgumentSyntax>() is not { } syntax || !call.Span.Contains(syntax.Span) || !(Mentions(syntax) || IsWrongAmount(syntax)))
                 continue;
-            var part = contract.Parameter(parameter.Ordinal);
+            var part = _fault.Source.Refunds.ContractOf(parameter);
             if (part.Reports is { } reported && (syntax.Expression == _fault.Node || Mentions(syntax)))
                 reports.Add(new MemoryCall(call, target, syntax, reported.Portion, NumericTypes.IsNumeric(parameter.Type)));
             if (part.Releases)

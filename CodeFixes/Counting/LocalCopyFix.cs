@@ -38,13 +38,30 @@ internal static class LocalCopyFix
         return [BudgetAccounts.OnlyWithoutBudget(fault, new($"Count {fault.CopyName} with a new field", Key, edits))];
     }
 
+    /// <summary>For a copy whose size a trace or a budget must get back. No other fix can count it, so this one refuses if it has no edit.</summary>
+    public static IEnumerable<SourceEdit> InTrace(Fault fault)
+    {
+        var edits = Edits(fault, newAccount: null, isOnlyFix: true).ToList();
+        if (edits is [])
+            fault.Refuse(
+                new CopyUpdates(fault).MayBeSubtractedElsewhere
+                    ? "other code may subtract what this member adds. Correct the addition and that subtraction by hand."
+                    : "the fix cannot subtract the size on every path. Add it by hand, and subtract it in a 'finally' block."
+            );
+        return edits;
+    }
+
+    /// <summary>For a copy that is counted too late.</summary>
+    public static IEnumerable<SourceEdit> Moves(Fault fault) =>
+        new CopyUpdates(fault).Reports is [] ? [] : Edits(fault, newAccount: null);
+
     /// <summary>For a copy whose report is right: one release in a <c>finally</c> block replaces the others.</summary>
     public static IEnumerable<SourceEdit> Releases(Fault fault)
     {
         var updates = new CopyUpdates(fault);
         if (
             fault.KeptOn != KeptOn.NoPath
-            || updates is not { CanMove: true, Reports: [{ Account: CounterAccount } report] }
+            || updates is not { CanMove: true, Reports: [{ Account.CanSubtract: true } report] }
             || !IsRepeatable(fault, report.Amount)
         )
             yield break;
@@ -80,22 +97,22 @@ internal static class LocalCopyFix
                 || LocalUses.IsReadOnly(fault, symbol.Name)
             );
 
-    private static IEnumerable<SourceEdit> Edits(Fault fault, Account? newAccount)
+    private static IEnumerable<SourceEdit> Edits(Fault fault, Account? newAccount, bool isOnlyFix = false)
     {
         var updates = new CopyUpdates(fault);
 
-        // A number that this member adds and never subtracts may be subtracted by other code.
-        var isSubtractedElsewhere = updates is { Reports: [_, ..], Releases: [] };
         var isKept =
             fault.KeptOn != KeptOn.NoPath
             || fault.IsKept
             || fault.Changes.Exists(change => change.Node == fault.Acquisition);
-        if (isKept || isSubtractedElsewhere || !updates.CanMove)
+        if (isKept || updates.MayBeSubtractedElsewhere || !updates.CanMove)
             return [];
         var edits = CopyPlaces
             .Of(fault)
-            .Where(place => place.Symbol is null or ILocalSymbol && LocalUses.IsReadOnly(fault, place.Name))
-            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newAccount))
+            .Where(place =>
+                place.Symbol is null or ILocalSymbol or IParameterSymbol && LocalUses.IsReadOnly(fault, place.Name)
+            )
+            .Select(place => At(fault, MissingCopies.Refine(fault, place), updates, newAccount, isOnlyFix))
             .OfType<SourceEdit>();
         return edits.Select(MarkIfWhole).Concat(QueryResultEdit.Edits(fault));
 
@@ -111,31 +128,37 @@ internal static class LocalCopyFix
             ? $"'{OneLine.Of(fault.Acquisition)}' returns no value whose size the fix could count"
             : $"the fix cannot compute the size of a '{type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}'";
 
-    private static SourceEdit? At(Fault fault, CopyPlace place, CopyUpdates updates, Account? newAccount)
+    private static SourceEdit? At(
+        Fault fault,
+        CopyPlace place,
+        CopyUpdates updates,
+        Account? newAccount,
+        bool isOnlyFix
+    )
     {
-        if (CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull) is not { } amount)
+        var size = isOnlyFix
+            ? CopyUpdates.NumberOf(fault, place.Name, place.Type, place.MayBeNull)
+            : CopyUpdates.SizeOf(fault, place.Name, place.Type, place.MayBeNull);
+        if (size is not { } amount)
             return Refused(
-                fault,
                 $"{WhyUnmeasured(fault, place.Type)}. Add the bytes by hand, and subtract them in a 'finally' block."
             );
-        if ((newAccount ?? AccountFor(fault, place, updates)) is not { } account)
+        if ((newAccount ?? AccountFor(fault, place, updates, isOnlyFix)) is not { } account)
             return null;
         var isTracked = fault is { Subject: not (SubjectKind.Borrow or SubjectKind.Payload), KindOfHolder: null };
         if (Views.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && Views.IsWhole(fault, value)))
             return Refused(
-                fault,
                 "a slice keeps its whole buffer alive, so its length is not its size. Hold a copy of its bytes."
             );
         var scope = CopyScope.From(fault, place);
         if (CopyScope.IsOutlived(fault, scope))
             return (updates.All.Count == 0 ? LocalCollectionEdit.Edit(fault, place, account) : null)
-                ?? Refused(fault, "the copy may outlive its block. Count it by hand, until its last use.");
+                ?? Refused("the copy may outlive its block. Count it by hand, until its last use.");
         if (scope.Exists(statement => Accounts.IsReadIn(fault, account, statement.Span)))
             return Refused(
-                fault,
                 $"code uses '{account.Name.Text}' while the copy is held, and may wait for the count to fall. Count the copy by hand."
             );
-        if (updates.All is [var known, ..] && !place.MayBeNull)
+        if (updates.All is [var known, ..] && !place.MayBeNull && !updates.HasWrongAmount)
             amount = updates.AmountOf(known);
         var builders = updates.All.Count == 0 ? CopyScope.SizesOfBuilders(fault).ToList() : [];
         if (builders.Count > 0)
@@ -162,21 +185,22 @@ internal static class LocalCopyFix
                 account.Subtract(amount)
             )
             : GuardAlone(fault, place, scope.FirstOrDefault(), report, account.Subtract(amount));
-    }
 
-    /// <summary>Any other finding than that of a holder has further fixes, whose causes matter more.</summary>
-    private static SourceEdit? Refused(Fault fault, string cause)
-    {
-        if (fault.KindOfHolder is not null)
-            fault.Refuse(cause);
-        return null;
+        // The causes of the other fixes matter more. A holder has none.
+        SourceEdit? Refused(string cause)
+        {
+            if (isOnlyFix || fault.KindOfHolder is not null)
+                fault.Refuse(cause);
+            return null;
+        }
     }
 
     /// <summary>A copy with <c>[MemoryBytes]</c> members goes to a trace through <see cref="ReportWriter"/>.</summary>
-    private static Account? AccountFor(Fault fault, CopyPlace place, CopyUpdates updates)
+    private static Account? AccountFor(Fault fault, CopyPlace place, CopyUpdates updates, bool isOnlyFix)
     {
         var accounts = updates.All is [var known, ..] ? [known.Account] : Accounts.For(fault, place.Type, store: null);
-        var isOwnJob = PlainSizes.Has(place.Type) || accounts.TrueForAll(account => account is CounterAccount);
+        var isOwnJob =
+            isOnlyFix || PlainSizes.Has(place.Type) || accounts.TrueForAll(account => account is CounterAccount);
         return isOwnJob && Accounts.Choose(fault, accounts) is { } chosen
             ? Accounts.LockedAt(fault, chosen, fault.Acquisition)
             : null;
@@ -195,7 +219,9 @@ internal static class LocalCopyFix
         if (updates.Releases is [.., var last])
         {
             if (last.Node.FirstAncestorOrSelf<FinallyClauseSyntax>() is { } handler)
-                return left.FirstOrDefault() == handler.Parent ? edit.InsertAtStart(handler.Block, release) : null;
+                return EarlierTry.TryExtend(edit, (TryStatementSyntax)handler.Parent!, left)
+                    ? edit.InsertAtStart(handler.Block, release)
+                    : null;
             var isWorkAfter =
                 EarlyRelease.Is(fault, last.Statement!)
                 || left.Exists(statement =>

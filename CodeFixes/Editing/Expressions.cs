@@ -90,10 +90,21 @@ internal static class Expressions
 
     /// <summary>The expressions that name a symbol in the type around a finding.</summary>
     public static IEnumerable<ExpressionSyntax> UsesOf(Fault fault, ISymbol symbol) =>
-        fault
-            .Type.DescendantNodes()
+        UsesIn(fault.Type, fault.Source.Model, symbol, fault.CancellationToken);
+
+    /// <summary>The same for any code.</summary>
+    public static IEnumerable<ExpressionSyntax> UsesIn(
+        SyntaxNode code,
+        SemanticModel model,
+        ISymbol symbol,
+        CancellationToken cancellationToken
+    ) =>
+        code.DescendantNodes()
             .OfType<IdentifierNameSyntax>()
-            .Where(name => name.Identifier.ValueText == symbol.Name && SymbolFacts.Same(fault.SymbolOf(name), symbol))
+            .Where(name =>
+                name.Identifier.ValueText == symbol.Name
+                && SymbolFacts.Same(model.GetSymbolInfo(name, cancellationToken).Symbol, symbol)
+            )
             .Select(name =>
                 name.Parent is MemberAccessExpressionSyntax access && access.Name == name
                     ? access

@@ -63,7 +63,7 @@ internal static class FinallyRelease
         releases.Aggregate(new SourceEdit(fault.Source), (edit, release) => edit.Remove(release));
 
     /// <summary>A <c>finally</c> block that has only the old release is used again or removed, so that it is not left empty.</summary>
-    private static SourceEdit Guard(
+    public static SourceEdit Guard(
         Fault fault,
         StatementSyntax[] rest,
         StatementSyntax[] releases,
@@ -134,18 +134,29 @@ internal static class FinallyRelease
     private static bool OnlyReports(Fault fault, StatementSyntax statement) =>
         statement switch
         {
+            _ when fault.Calls.Reports.Any(report => AdmissionOf(fault, report) == statement) => true,
             BlockSyntax { Statements: [var only] } => OnlyReports(fault, only),
             IfStatementSyntax { Else: null } guard => OnlyReports(fault, guard.Statement),
             ForEachStatementSyntax loop => OnlyReports(fault, loop.Statement),
             _ => fault.Calls.Reports.Any(report => report.Statement == statement),
         };
 
+    /// <summary>A statement such as <c>if (!budget.TryCharge(size)) return;</c>. The bytes are counted wherever the code goes on after it.</summary>
+    private static StatementSyntax? AdmissionOf(Fault fault, MemoryCall report) =>
+        report.Node.Parent
+            is PrefixUnaryExpressionSyntax { OperatorToken.Text: "!", Parent: IfStatementSyntax { Else: null } guard }
+        && fault.Source.Model.AnalyzeControlFlow(guard.Statement) is { EndPointIsReachable: false }
+            ? guard
+            : null;
+
     /// <summary>The statements after the copy is made, to the end of what surrounds them.</summary>
     private static StatementSyntax[] Rest(Fault fault, CopyPlace place)
     {
         // A number is subtracted only after it was added.
         if (!fault.HasReleaseHalf)
-            return fault.Calls.Reports is [{ Statement: { } report }] ? Behind(report) : [];
+            return fault.Calls.Reports is [var only] && (only.Statement ?? AdmissionOf(fault, only)) is { } report
+                ? Behind(report)
+                : [];
         if (fault.Acquisition is ParameterSyntax)
             return Bodies.Of(Bodies.Around(fault.Acquisition)) is BlockSyntax body ? [.. body.Statements] : [];
         return fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() switch

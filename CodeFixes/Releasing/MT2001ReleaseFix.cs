@@ -18,13 +18,6 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        // The holder analysis has found this one, and has no exact path that would show an edit to be safe.
-        if (fault.Property(FindingProperties.Lender) is not null)
-        {
-            fault.Refuse("the fix cannot tell which paths subtract this amount. Move the subtraction into a 'finally' block.");
-            return [];
-        }
-
         // What is kept is released later, by whoever keeps it.
         if (fault.IsKept)
             return FieldFix.Proposals(fault).Append(Ownership.Proposal(fault));
@@ -32,7 +25,10 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
             return [];
         // Other code may keep the buffer or a slice of it. After a release, the pool would give the same memory to a second user.
         var needsReview = fault.Subject == SubjectKind.Buffer && LocalUses.MayBePassedOn(fault);
-        return ReleaseProposals(fault).Select(proposal => proposal with { NeedsReview = needsReview });
+        var proposals = ReleaseProposals(fault).Select(proposal => proposal with { NeedsReview = needsReview }).ToList();
+        if (OwedSubtraction.IsUnguarded(fault) && !proposals.Exists(static proposal => proposal.Edits.Any()))
+            fault.Refuse("no 'finally' block can subtract this amount on exactly the paths that add it. Add it once, right after the copy is made.");
+        return proposals;
     }
 
     private static IEnumerable<FixProposal> ReleaseProposals(Fault fault)
@@ -44,10 +40,12 @@ public sealed class MT2001ReleaseFix() : MemTraceFix("MT2001", "MT2002")
         if (!HasFixedRelease(fault))
         {
             yield return new FixProposal($"Release {fault.CopyName} with 'using'", "MemTrace.MT2001.Using", Usings(fault));
-            yield return new FixProposal($"Release {fault.CopyName} in a 'finally' block", "MemTrace.MT2001.Finally", FinallyRelease.Edits(fault, Releases(fault)).Concat(LocalCopyFix.Releases(fault)));
+            yield return new FixProposal($"Release {fault.CopyName} in a 'finally' block", "MemTrace.MT2001.Finally", FinallyRelease.Edits(fault, Releases(fault)).Concat(LocalCopyFix.Releases(fault)).Concat(ChargeRelease.Edits(fault)));
         }
 
-        yield return new FixProposal($"Release {fault.CopyName} on the path that misses it", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
+        // An exception would still skip such a subtraction, and no rule sees one that comes before the last use.
+        if (!OwedSubtraction.IsUnguarded(fault))
+            yield return new FixProposal($"Release {fault.CopyName} on the path that misses it", "MemTrace.MT2001.Path", MissingPath.Edits(fault, ReleaseWriter.Ways)) { MayTakeSeveral = true };
 
         // This one also works for a size that cannot be read again, because it keeps the size in a local.
         if (new CopyUpdates(fault).Reports.Exists(report => !LocalCopyFix.IsRepeatable(fault, report.Amount)))

@@ -51,8 +51,7 @@ internal static class NumberRelease
             .ContainingType.GetMembers()
             .OfType<IMethodSymbol>()
             .Where(method =>
-                method.Parameters is [var amount]
-                && Subtracts(amount.Type, fault.Source.Contracts.For(method).Parameter(0))
+                method.Parameters is [var amount] && Subtracts(amount.Type, fault.Source.Refunds.ContractOf(amount))
             )
             .Select(method => method.Name)
             .Distinct()

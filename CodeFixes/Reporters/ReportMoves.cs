@@ -20,7 +20,7 @@ internal static class ReportMoves
         if (reports.IsEmpty || reports.Any(static report => report.Statement is null || report.Method.MethodKind == MethodKind.DelegateInvoke) || fault.Calls.Traces.Count > 1
             || ReportedNumbers.LeaveMember(fault) || reports.Any(fault.Calls.MayBeOfAnotherCopy))
             return [];
-        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place with { NeedsNullTest = OnlyAuthorExpectsNull(fault, place) }));
+        return CopyPlaces.Of(fault).SelectMany(place => At(fault, place with { NeedsNullTest = OnlyAuthorExpectsNull(fault, place) })).Concat(ReportWriter.WithSubtraction(fault));
     }
 
     /// <summary>A report is under a null test that the copy's type does not call for. That test must move with the report.</summary>

@@ -15,5 +15,5 @@ internal sealed record Reporter(string Receiver, IMethodSymbol Method, MemoryPor
     public TraceName Trace { get; init; } = new(Receiver.Length == 0 ? Method.Name : Receiver.TrimEnd('.'));
 
     /// <summary>The call with that argument.</summary>
-    public ReportCall Call(string argument) => new(Receiver + Method.Name + "(" + argument + ");", TakesAmount ? argument : null);
+    public ReportCall Call(string argument) => new(Receiver + Method.Name + "(" + argument + ");", TakesAmount ? argument : null, Method);
 }

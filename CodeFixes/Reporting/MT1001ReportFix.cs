@@ -47,7 +47,7 @@ public sealed class MT1001ReportFix() : MemTraceFix("MT1001")
             : LocalUses.IsOnlyRead(fault) ? Released(fault).Take(1).Concat(alone)
             : Alternate(alone, Released(fault));
         // Where another copy in the same variable is reported, one report stands for both.
-        return reports.Concat(ReportMoves.OnceAfterAcquisition(fault));
+        return reports.Concat(ReportWriter.WithSubtraction(fault)).Concat(ReportMoves.OnceAfterAcquisition(fault));
     }
 
     private static IEnumerable<SourceEdit> Released(Fault fault) => fault.IsKept

@@ -2,6 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Reporters;
 using MemTrace.CodeFixes.StoredAmounts;
 
@@ -19,6 +20,12 @@ public sealed class MT1003PortionFix() : MemTraceFix("MT1003")
 
     private static IEnumerable<FixProposal> InMember(Fault fault)
     {
+        if (WholeReport.AllowsBytes(fault) && OwedSubtraction.IsUnguarded(fault))
+        {
+            yield return new FixProposal($"Count all of {fault.CopyName}", WholeKey, LocalCopyFix.InTrace(fault)) { MayNeedRelease = true };
+            yield break;
+        }
+
         yield return new FixProposal(
             $"Count all of {fault.CopyName}", WholeKey, WholeReport.Edits(fault).Concat(ReportMoves.OnceAfterAcquisition(fault))) { MayTakeSeveral = true, MayNeedRelease = true };
         // Of a sum over some of the entries nobody knows what is missing.

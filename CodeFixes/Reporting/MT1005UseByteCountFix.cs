@@ -33,7 +33,7 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         yield return new FixProposal($"Count {fault.CopyName} itself instead of a number", CopyKey, WholeReport.ByCopy(fault)) { MayNeedRelease = true };
         var allowsBytes = WholeReport.AllowsBytes(fault);
         if (allowsBytes)
-            yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", WrongAmount.Edits(fault).Concat(Edits(fault)));
+            yield return new FixProposal($"Use the byte count of {fault.CopyName}", "MemTrace.MT1005.Bytes", ByteCounts(fault)) { MayNeedRelease = true };
         // The amount is right, but one path subtracts it without adding it.
         foreach (var proposal in new CopyUpdates(fault).Releases.Exists(release => release.Node.Contains(fault.Node)) ? LocalCopyFix.Proposals(fault) : [])
             yield return proposal;
@@ -44,6 +44,13 @@ public sealed class MT1005UseByteCountFix() : MemTraceFix("MT1005")
         // Of a copy that nobody releases, either, the byte count alone would be the next finding.
         if (fault.HasReleaseHalf)
             yield return new FixProposal($"Count {fault.CopyName} right after it is created", "MemTrace.MT1005.Once", ReportMoves.OnceAfterAcquisition(fault));
+    }
+
+    /// <summary>A subtraction that an exception can skip moves into a <c>finally</c> block, if it can. An addition never stays without one.</summary>
+    private static IEnumerable<SourceEdit> ByteCounts(Fault fault)
+    {
+        var inPlace = WrongAmount.Edits(fault).Concat(Edits(fault));
+        return !OwedSubtraction.IsUnguarded(fault) ? inPlace : LocalCopyFix.InTrace(fault).Concat(fault.Calls.Releases.IsEmpty ? [] : inPlace);
     }
 
     /// <summary>Conversions to narrower numbers, each of them checked.</summary>

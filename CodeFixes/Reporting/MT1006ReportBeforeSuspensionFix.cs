@@ -2,6 +2,7 @@ using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using MemTrace.Analyzers.Rules;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.CodeFixes.Reporters;
 
 namespace MemTrace.CodeFixes.Reporting;
@@ -21,6 +22,6 @@ public sealed class MT1006ReportBeforeSuspensionFix() : MemTraceFix("MT1006")
 
         return ReportAtStore.AppliesTo(fault.Diagnostic)
             ? ReportAtStore.Proposals(fault)
-            : [new FixProposal($"Count {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault))];
+            : [new FixProposal($"Count {fault.CopyName} before the 'await' or 'yield'", "MemTrace.MT1006.Before", ReportMoves.OnceAfterAcquisition(fault).Concat(LocalCopyFix.Moves(fault))) { MayNeedRelease = true }];
     }
 }

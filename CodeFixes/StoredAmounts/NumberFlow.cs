@@ -106,7 +106,7 @@ internal sealed class NumberFlow
                 is IArgumentOperation { Parameter: { ContainingSymbol: IMethodSymbol callee } parameter }
         )
         {
-            var contract = file.Contracts.For(callee).Parameter(parameter.Ordinal);
+            var contract = file.Refunds.ContractOf(parameter);
             if (contract.Releases || contract.Reports is not null)
                 return contract.Releases ? NumberUse.Subtraction : NumberUse.Addition;
             if (callee.ContainingNamespace.ToDisplayString().StartsWith("System.Diagnostics", StringComparison.Ordinal))
@@ -150,7 +150,15 @@ internal sealed record Number(
     ISymbol? ReadFrom,
     ISymbol? StoredIn,
     NumberUse Use
-);
+)
+{
+    /// <summary>The call that has it as an argument. Null if there is none, or if that changes a counter.</summary>
+    public InvocationExpressionSyntax? Call =>
+        Code.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
+        && NumberUpdate.Of(call) is null
+            ? call
+            : null;
+}
 
 internal enum NumberUse
 {

@@ -39,6 +39,10 @@ internal sealed class NumberSlots(SemanticModel model, CancellationToken cancell
                 all.Parent!,
                 all.Variables.IndexOf(name)
             ),
+            SingleVariableDesignationSyntax
+            {
+                Parent.Parent: SubpatternSyntax { Parent: PositionalPatternClauseSyntax all } part
+            } => PartOf((OperationOf(all.Parent!) as IPatternOperation)?.NarrowedType, all.Subpatterns.IndexOf(part)),
             ExpressionSyntax { Parent: ArgumentSyntax } target when Assignments.MayBeWritten(target) => SourceOf(
                 target
             ),
@@ -180,6 +184,11 @@ internal sealed class NumberSlots(SemanticModel model, CancellationToken cancell
             ForEachVariableStatementSyntax loop => model.GetForEachStatementInfo(loop).ElementType,
             _ => null,
         };
+        return PartOf(whole, index);
+    }
+
+    private ISymbol? PartOf(ITypeSymbol? whole, int index)
+    {
         return whole is INamedTypeSymbol { IsRecord: true } record
             ? Normalized(record.InstanceConstructors.FirstOrDefault(IsPrimary)?.Parameters.ElementAtOrDefault(index))
             : ElementOf(whole, index);

@@ -6,7 +6,14 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.CodeFixes.StoredAmounts;
 
 /// <summary>Tells whether code outside of some files can read or write a <see cref="NumberSlots">slot</see>.</summary>
-internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, CancellationToken cancellationToken)
+/// <param name="files">The file of the finding comes first.</param>
+/// <param name="isUsedOnlyInSolution">Whether a public slot of its project is out of reach unless another project of the solution names it.</param>
+/// <param name="cancellationToken">Cancels the work.</param>
+internal sealed class SlotVisibility(
+    IReadOnlyList<AnalyzedDocument> files,
+    bool isUsedOnlyInSolution,
+    CancellationToken cancellationToken
+)
 {
     private readonly Compilation _project = files[0].Model.Compilation;
 
@@ -34,9 +41,41 @@ internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, Canc
             _ when !slot.Locations.All(place => IsOwn(place.SourceTree)) => true,
 
             // A public member of a task is out of reach while only these files have such tasks.
-            _ => IsCallable(slot)
-                && (slot.IsStatic || !IsCreatedHere(slot.ContainingType) || LeavesFiles(slot.ContainingType)),
+            _ => (IsPositional(slot) && LeavesFiles(slot.ContainingType))
+                || (
+                    IsCallable(slot)
+                    && (slot.IsStatic || !IsCreatedHere(slot.ContainingType) || LeavesFiles(slot.ContainingType))
+                ),
         };
+
+    /// <summary>The callers of a method only write its parameter.</summary>
+    public bool IsReadElsewhere(ISymbol slot) =>
+        IsInput(slot) ? !slot.Locations.All(place => IsOwn(place.SourceTree)) : IsShared(slot);
+
+    /// <inheritdoc cref="FilesThatReach"/>
+    public IEnumerable<SyntaxTree> FilesThatRead(ISymbol slot) =>
+        IsInput(slot) ? FilesThatDeclare(slot) : FilesThatReach(slot);
+
+    /// <summary>The other files that make the slot a shared one.</summary>
+    public IEnumerable<SyntaxTree> FilesThatReach(ISymbol slot) =>
+        slot switch
+        {
+            ILocalSymbol => [],
+            IParameterSymbol => FilesThatReach(slot.ContainingSymbol),
+            { ContainingType.IsTupleType: true } => WaysTo(slot.ContainingType).SelectMany(FilesThatName),
+            _ => (IsPositional(slot) ? WaysTo(slot.ContainingType) : [])
+                .Append(slot)
+                .SelectMany(FilesThatName)
+                .Concat(FilesThatDeclare(slot)),
+        };
+
+    private static bool IsInput(ISymbol slot) =>
+        slot is IParameterSymbol { RefKind: RefKind.None, Type: var type } && !type.IsKnownCollection();
+
+    /// <summary>A constructor or a deconstruction reaches such a property without its name.</summary>
+    private bool IsPositional(ISymbol slot) =>
+        slot is IPropertySymbol
+        && slot.DeclaringSyntaxReferences.Any(code => code.GetSyntax(cancellationToken) is ParameterSyntax);
 
     private static bool Contains(ITypeSymbol whole, INamedTypeSymbol part) =>
         whole switch
@@ -99,19 +138,42 @@ internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, Canc
             : code;
 
     private bool LeavesFiles(INamedTypeSymbol type) =>
-        (!type.IsTupleType && IsNamedElsewhere(type))
-        || Members.Exists(member =>
-            !SymbolFacts.Same(member.ContainingType, type)
-            && SignatureOf(member).Any(part => Contains(part, type))
-            && IsCallable(member)
-        );
+        WaysTo(type)
+            .Any(way => way is ITypeSymbol ? FilesThatName(way).Any() || IsNamedByDependent(way) : IsCallable(way));
+
+    /// <summary>The type, and the members of other types that give or take it.</summary>
+    private IEnumerable<ISymbol> WaysTo(INamedTypeSymbol type) =>
+        Members
+            .Where(member =>
+                !SymbolFacts.Same(member.ContainingType, type) && SignatureOf(member).Any(part => Contains(part, type))
+            )
+            .Concat(type.IsTupleType ? [] : [type]);
 
     private bool IsCallable(ISymbol member) =>
-        member.IsVisibleOutside()
+        (
+            member.IsVisibleOutside()
+            && !(isUsedOnlyInSolution && SymbolFacts.Same(member.ContainingAssembly, _project.Assembly))
+        )
         || BaseMembers.Of(member).Any()
-        || IsNamedElsewhere(
-            member is IMethodSymbol { MethodKind: MethodKind.Constructor } ? member.ContainingType : member
-        );
+        || FilesThatName(member).Any()
+        || IsNamedByDependent(member);
+
+    /// <summary>The fix edits no other project, so it is enough to read their tokens.</summary>
+    private bool IsNamedByDependent(ISymbol symbol)
+    {
+        var (project, name) = (files[0].Document.Project, NamedAs(symbol).Name);
+        return symbol.DeclaredAccessibility != Accessibility.Private
+            && (
+                from id in project
+                    .Solution.GetProjectDependencyGraph()
+                    .GetProjectsThatTransitivelyDependOnThisProject(project.Id)
+                from document in project.Solution.GetProject(id)!.Documents
+                select document.GetSyntaxRootAsync(cancellationToken).GetAwaiter().GetResult()
+            ).Any(root => root?.DescendantTokens().Any(token => token.ValueText == name) == true);
+    }
+
+    private static ISymbol NamedAs(ISymbol member) =>
+        member is IMethodSymbol { MethodKind: MethodKind.Constructor } ? member.ContainingType : member;
 
     private bool IsCreatedHere(INamedTypeSymbol type) =>
         files.Any(file =>
@@ -120,14 +182,21 @@ internal sealed class SlotVisibility(IReadOnlyList<AnalyzedDocument> files, Canc
                 .Any(creation => SymbolFacts.Same(file.Model.GetTypeInfo(creation, cancellationToken).Type, type))
         );
 
-    private bool IsNamedElsewhere(ISymbol symbol) =>
-        (
-            from tree in _project.SyntaxTrees
-            where !IsOwn(tree)
-            from name in tree.GetRoot(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>()
-            where name.Identifier.ValueText == symbol.Name
-            select _project.GetSemanticModel(tree).GetSymbolInfo(name, cancellationToken).Symbol
-        ).Any(named => SymbolFacts.Same((named as IMethodSymbol)?.ReducedFrom ?? named, symbol));
+    private IEnumerable<SyntaxTree> FilesThatName(ISymbol member)
+    {
+        var symbol = NamedAs(member);
+        return _project.SyntaxTrees.Where(tree =>
+            !IsOwn(tree)
+            && (
+                from name in tree.GetRoot(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>()
+                where name.Identifier.ValueText == symbol.Name
+                select _project.GetSemanticModel(tree).GetSymbolInfo(name, cancellationToken).Symbol
+            ).Any(named => SymbolFacts.Same((named as IMethodSymbol)?.ReducedFrom ?? named, symbol))
+        );
+    }
+
+    private IEnumerable<SyntaxTree> FilesThatDeclare(ISymbol slot) =>
+        slot.Locations.Select(place => place.SourceTree).OfType<SyntaxTree>().Where(tree => !IsOwn(tree));
 
     private bool IsOwn(SyntaxTree? tree) => files.Any(file => file.Root.SyntaxTree == tree);
 }

@@ -17,77 +17,87 @@ namespace MemTrace.CodeFixes.StoredAmounts;
 /// </example>
 internal sealed class StoredAmount
 {
+    /// <summary>Each file must be bound. A slot that more of them can reach counts as one that is out of sight.</summary>
+    private const int MaximumFiles = 50;
+
     private readonly Fault _fault;
     private readonly NumberFlow _flow;
     private readonly SlotVisibility _slots;
     private readonly List<Number> _uses;
 
-    private StoredAmount(Fault fault, ITypeSymbol copyType)
+    private StoredAmount(Fault fault, ITypeSymbol copyType, IEnumerable<SyntaxTree> otherFiles)
     {
         (_fault, CopyType) = (fault, copyType);
         var member = Bodies.Member(fault.Acquisition);
         var callees = CalleesOf(member);
-        var files = fault.Source.WithFiles(callees.Select(code => code.SyntaxTree));
+        var files = fault.Source.WithFiles(callees.Select(code => code.SyntaxTree).Concat(otherFiles));
         _flow = new(files, fault.CancellationToken);
-        _slots = new(files, fault.CancellationToken);
-        Origins = OriginsIn([member]) is [_, ..] own ? own : OriginsIn(callees);
+        Origins = OriginsIn([member], IsOfFinding) is [_, ..] own ? own : OriginsIn(callees, IsOfFinding);
+        Origins.AddRange(OtherProducers());
         _uses = _flow.From(Origins.Select(origin => origin.Number));
+        _slots = new(files, isUsedOnlyInSolution: Subtractions is [_, ..], fault.CancellationToken);
+
+        bool IsOfFinding(ExpressionSyntax copy) => !member.Contains(copy) || fault.Calls.Mentions(copy);
     }
 
     public ITypeSymbol CopyType { get; }
 
-    /// <summary>The expressions that compute the amount.</summary>
-    public List<Origin> Origins { get; }
+    /// <summary>The expressions that compute the amount, also for the other copies that share its subtraction.</summary>
+    private List<Origin> Origins { get; }
 
     public List<Number> Additions => _uses.FindAll(number => number.Use == NumberUse.Addition);
 
     /// <summary>Those that are in sight.</summary>
     public List<Number> Subtractions => _uses.FindAll(number => number.Use == NumberUse.Subtraction);
 
-    /// <summary>Whether code that is out of sight may subtract it. It could not do that with a statistic.</summary>
+    /// <summary>Whether code that is out of sight may subtract it.</summary>
     public bool MayBeSubtractedElsewhere =>
-        Graphs
-            .Closure(Origins.Select(origin => origin.Number), number =>
-                _flow.Outputs(number).Where(_ => !EntersStatistic(number))
-            )
-            .Exists(number =>
-                number.Use == NumberUse.Unknown
-                || (number.StoredIn is { } slot && !EntersStatistic(number) && HasUnseenReads(slot))
-            );
+        Carriers.Exists(number =>
+            number.Use == NumberUse.Unknown || (number.StoredIn is { } slot && HasUnseenReads(slot))
+        );
 
     /// <summary>Whether the updates that get the amount get no other number.</summary>
     public bool HasOwnUpdates =>
-        Graphs
-            .Closure(Additions.Concat(Subtractions), number => IsOrigin(number) ? [] : _flow.Inputs(number))
-            .TrueForAll(number =>
-                IsOrigin(number)
-                || NumberFlow.IsZero(number.Code)
-                || (_flow.Inputs(number).Any() && (number.ReadFrom is not { } slot || !_slots.IsShared(slot)))
-            );
-
-    /// <summary>Code that reads the amount for another purpose than counting, or null.</summary>
-    /// <remarks>Once a stored amount is seen to be subtracted, any use that leads to no subtraction is presumed to be such code.</remarks>
-    public Number? OtherReader
-    {
-        get
-        {
-            var stores = _uses.FindAll(number => number.StoredIn is IFieldSymbol or IPropertySymbol);
-            return _uses.Find(number => number.Use == NumberUse.Inspected || EntersStatistic(number))
-                ?? (
-                    stores.Exists(IsSubtracted)
-                        ? _uses.Find(number => number.Use == NumberUse.Unknown)
-                            ?? stores.Find(store => !IsSubtracted(store))
-                        : null
-                );
-        }
-    }
+        InputsOfUpdates.TrueForAll(number =>
+            IsOrigin(number)
+            || NumberFlow.IsZero(number.Code)
+            || (_flow.Inputs(number).Any() && (number.ReadFrom is not { } slot || !_slots.IsShared(slot)))
+        );
 
     /// <summary>Null if the member of the finding subtracts its amount itself, or nothing does.</summary>
     public static StoredAmount? Of(Fault fault)
     {
         var type = ReportingStatements.NamedPlace(fault)?.Type ?? (fault.Value is { } copy ? fault.TypeOf(copy) : null);
-        return type is not null && new StoredAmount(fault, type) is { IsSubtractedLater: true } amount ? amount : null;
+        if (type is null)
+            return null;
+
+        // Each further file can lead the amount to a further slot.
+        List<SyntaxTree> files = [];
+        var amount = new StoredAmount(fault, type, files);
+        while (amount.UnreadFiles().Except(files).ToList() is [_, ..] more && files.Count + more.Count <= MaximumFiles)
+        {
+            files.AddRange(more);
+            amount = new(fault, type, files);
+        }
+
+        return amount.IsSubtractedLater ? amount : null;
     }
+
+    /// <summary>Those whose value reaches a use.</summary>
+    public IEnumerable<Origin> OriginsOf(Number use) =>
+        Origins.Where(origin => _flow.From([origin.Number]).Contains(use));
+
+    /// <summary>The numbers that get the amount while it can still be subtracted. It could not be subtracted from a statistic.</summary>
+    private List<Number> Carriers =>
+        Graphs
+            .Closure(Origins.Select(origin => origin.Number), number =>
+                _flow.Outputs(number).Where(_ => !EntersStatistic(number))
+            )
+            .FindAll(number => !EntersStatistic(number));
+
+    /// <summary>The numbers that the updates are computed from, back to the origins.</summary>
+    private List<Number> InputsOfUpdates =>
+        Graphs.Closure(Additions.Concat(Subtractions), number => IsOrigin(number) ? [] : _flow.Inputs(number));
 
     private bool IsSubtractedLater =>
         Subtractions.Exists(number =>
@@ -98,7 +108,43 @@ internal sealed class StoredAmount
             && (Subtractions is [] || _uses.Exists(number => number.StoredIn is IFieldSymbol or IPropertySymbol))
         );
 
-    private bool HasUnseenReads(ISymbol slot) => _slots.IsShared(slot) || _flow.IsPassedByReference(slot);
+    private bool HasUnseenReads(ISymbol slot) => _slots.IsReadElsewhere(slot) || _flow.IsPassedByReference(slot);
+
+    /// <summary>The files of the project that may read the amount, or give its updates another number.</summary>
+    private IEnumerable<SyntaxTree> UnreadFiles()
+    {
+        var written = Carriers.Select(number => number.StoredIn).OfType<ISymbol>();
+        var read = InputsOfUpdates
+            .Where(number => !IsOrigin(number))
+            .Select(number => number.ReadFrom)
+            .OfType<ISymbol>();
+        return written
+            .Distinct(SymbolEqualityComparer.Default)
+            .SelectMany(_slots.FilesThatRead)
+            .Concat(read.Distinct(SymbolEqualityComparer.Default).SelectMany(_slots.FilesThatReach));
+    }
+
+    /// <summary>The amounts of other copies that the same code subtracts. That subtraction can only go for all of them.</summary>
+    private List<Origin> OtherProducers()
+    {
+        var subtractions = _flow
+            .From(Origins.Select(origin => origin.Number))
+            .Where(number => number.Use == NumberUse.Subtraction);
+        var subtracted = _flow.To(subtractions);
+        var members = subtracted
+            .Where(number => CopyOf(number) is not null && !IsOrigin(number))
+            .Select(number => Bodies.Member(number.Code));
+        return
+        [
+            .. from member in members.Distinct()
+            let origins = OriginsIn([member], _ => true)
+            from origin in origins
+            where
+                !IsOrigin(origin.Number)
+                && origins.Exists(twin => twin.HasSameText(origin) && subtracted.Contains(twin.Number))
+            select origin,
+        ];
+    }
 
     private bool IsOrigin(Number number) => Origins.Exists(origin => origin.Number == number);
 
@@ -125,13 +171,13 @@ internal sealed class StoredAmount
         ];
 
     /// <summary>An expression that is written twice, once for the addition and once for the store, is two origins.</summary>
-    private List<Origin> OriginsIn(List<SyntaxNode> declarations)
+    private List<Origin> OriginsIn(List<SyntaxNode> declarations, Func<ExpressionSyntax, bool> isWanted)
     {
         var computed = (
             from number in _flow.All
             where declarations.Exists(declaration => declaration.Contains(number.Code))
             let copy = CopyOf(number)
-            where copy is not null && (!Bodies.Member(_fault.Acquisition).Contains(copy) || _fault.Calls.Mentions(copy))
+            where copy is not null && isWanted(copy)
             select new Origin(number, copy)
         ).ToList();
         var added = computed.FindAll(origin =>

@@ -7,211 +7,116 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.CodeFixes.StoredAmounts;
 
-/// <summary>The repairs of a <see cref="StoredAmount"/> that is not the size of its whole copy.</summary>
+/// <summary>Reports the copy in place of each addition of a <see cref="StoredAmount"/>, and removes each subtraction.</summary>
+/// <remarks>The release of the copy then ends the count. Storing the whole size would be no repair, because it counts shared payload twice.</remarks>
 internal sealed class StoredAmountFix(Fault fault, StoredAmount amount)
 {
-    private readonly Purity _purity = new(fault.Source, fault.CancellationToken);
-
-    /// <summary>The whole size counts shared payload twice, so it is the second choice. It needs a review if other code would see it too.</summary>
     public IEnumerable<FixProposal> Proposals(string key)
     {
-        var (byCopy, bySize, reader) = (ReportCopy().ToList(), StoreWholeSize().ToList(), amount.OtherReader);
-        if (byCopy is [] && (bySize is [] || reader is not null))
-        {
-            var obstacle = reader is null
-                ? "is computed where the fix cannot replace it"
-                : $"has another use in '{OneLine.Of(reader.Code.Parent!)}'";
-            fault.Refuse(
-                $"other code may subtract the amount, which {obstacle}. Report the copy and remove each subtraction, or store the whole size."
-            );
-        }
-
-        yield return new($"Count all of {fault.CopyName}", key, reader is null ? [.. byCopy, .. bySize] : byCopy);
-        if (reader is not null)
-            yield return new($"Store the whole size of {fault.CopyName}", key + "Size", bySize) { NeedsReview = true };
+        if (Obstacle() is not { } obstacle)
+            return [new($"Count all of {fault.CopyName}", key, Edits()) { EditsCodeOfOtherFiles = true }];
+        fault.Refuse(obstacle);
+        return [];
     }
 
-    /// <summary>Reports the copy in place of the addition, and removes each subtraction. The release of the copy then ends the count.</summary>
-    private IEnumerable<SourceEdit> ReportCopy()
+    private string? Obstacle()
     {
-        var seesAllUpdates = !amount.MayBeSubtractedElsewhere && amount.HasOwnUpdates;
-        if (!fault.HasReleaseHalf || !seesAllUpdates || amount.Additions is not [var addition])
-            yield break;
-        if (CallWith(addition) is not { Parent: ExpressionStatementSyntax statement } call)
-            yield break;
+        const string ByHand = "Report the copy, and remove each subtraction by hand.";
+        if (amount.MayBeSubtractedElsewhere)
+            return $"code that the fix cannot follow may subtract the stored amount. {ByHand}";
+        if (!amount.HasOwnUpdates)
+            return $"the code that adds or subtracts the stored amount also gets other numbers. {ByHand}";
+        if (!fault.HasReleaseHalf)
+            return "the copy has no release that could replace the subtraction of the stored amount. Correct that amount by hand.";
+        if (amount.Additions.Find(addition => !ReportsFor(addition).Any()) is { } stuck)
+            return $"no report of the copy can take the place of '{OneLine.Of(StatementOf(stuck))}'. {ByHand}";
+        return SubtractionRemoval.Obstacle(fault, amount.Subtractions) is { } subtraction
+            ? $"the fix cannot remove '{OneLine.Of(subtraction)}'. {ByHand}"
+            : null;
+    }
 
-        var replaced = WithGuard(statement);
-        foreach (var report in ReportersBeside(call).SelectMany(reporter => CopiesAt(addition).Select(reporter.Call)))
+    /// <summary>Each edit takes the next name for the copy, at the additions that have one.</summary>
+    private IEnumerable<SourceEdit> Edits()
+    {
+        var choices = amount.Additions.ConvertAll(addition => (addition, Reports: ReportsFor(addition).ToList()));
+        for (var choice = 0; choices.Exists(one => choice < one.Reports.Count); choice++)
         {
             var edit = new SourceEdit(fault.Source) { MustNotLeak = true };
-            edit.DropComments(replaced).ReplaceStatement(replaced, NewStatement.Line(report.Text));
-            if (TryRemoveSubtractions(edit, replaced))
-                yield return edit;
+            List<SyntaxNode> replaced = [];
+            foreach (var (addition, reports) in choices)
+            {
+                var old = WithGuard(addition);
+                var report = reports[Math.Min(choice, reports.Count - 1)];
+                edit.At(old).DropComments(old).ReplaceStatement(old, NewStatement.Line(report.Text));
+                replaced.Add(old);
+            }
+
+            yield return SubtractionRemoval.AddTo(edit, fault, amount.Subtractions, replaced);
         }
     }
 
-    /// <summary>The methods of the same trace that take the whole copy.</summary>
-    private IEnumerable<Reporter> ReportersBeside(InvocationExpressionSyntax addition) =>
-        addition.Expression is MemberAccessExpressionSyntax { Expression: var trace } && fault.TypeOf(trace) is { } type
-            ? new ReporterSearch(fault, addition.SpanStart)
-                .MembersOf(trace.ToString(), type, amount.CopyType, rank: 0)
-                .Where(reporter => reporter is { TakesAmount: false, Portion: MemoryPortion.All })
-            : [];
-
-    /// <summary>Puts the size of the whole copy in place of the amount. Each subtraction then still gets what was added.</summary>
-    private IEnumerable<SourceEdit> StoreWholeSize()
+    /// <summary>The calls of the same trace that take the whole copy. None if the result of the addition is used.</summary>
+    private IEnumerable<ReportCall> ReportsFor(Number addition)
     {
-        var (first, copy) = amount.Origins[0];
-        if (!amount.Origins.TrueForAll(IsReplaceable))
-            yield break;
-
-        List<SyntaxNode> replaced = [.. amount.Origins.Select(origin => origin.Number.Code)];
-        foreach (
-            var size in Amounts.Of(
-                copy.ToString(),
-                amount.CopyType,
-                MemoryPortion.All,
-                fault.Source.Model,
-                fault.Source.Contracts,
-                first.Code.SpanStart
-            )
+        if (
+            addition.Call
+                is not {
+                    Parent: ExpressionStatementSyntax,
+                    Expression: MemberAccessExpressionSyntax { Expression: var trace }
+                }
+            || addition.File.Model.GetTypeInfo(trace, fault.CancellationToken).Type is not { } type
         )
-        {
-            var edit = new SourceEdit(fault.Source);
-            foreach (var code in replaced)
-                edit.DropComments(code.FirstAncestorOrSelf<StatementSyntax>() ?? code)
-                    .Replace(code, code.Parent is ExpressionSyntax ? Expressions.AsOperand(size) : size);
-            yield return DeadCode.Remove(
-                edit,
-                fault.Source,
-                Bodies.Member(first.Code),
-                [],
-                replaced,
-                fault.CancellationToken
-            );
-        }
+            return [];
+        var position = (addition.File == fault.Source ? trace : fault.Node).SpanStart;
+        return from reporter in new ReporterSearch(fault, position).MembersOf(
+                $"{trace}",
+                type,
+                amount.CopyType,
+                rank: 0
+            )
+            where reporter is { TakesAmount: false, Portion: MemoryPortion.All }
+            from copy in CopiesAt(addition).Distinct()
+            select reporter.Call(copy);
     }
-
-    /// <summary>Different expressions would each be a part of the amount, and the whole size in each would be too much.</summary>
-    private bool IsReplaceable(Origin origin) =>
-        origin.HasSameText(amount.Origins[0])
-        && origin.Number.File == fault.Source
-        && _purity.IsPure(origin.Number.Code);
-
-    /// <summary>The call that has the number as an argument. Null if it is in another file, or changes a counter.</summary>
-    private InvocationExpressionSyntax? CallWith(Number number) =>
-        number.File == fault.Source
-        && number.Code.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
-        && NumberUpdate.Of(call) is null
-            ? call
-            : null;
 
     /// <summary>The names that the copy may have at the addition. The check of the edit rejects a wrong one.</summary>
     private IEnumerable<string> CopiesAt(Number addition)
     {
-        foreach (
-            var origin in amount.Origins.Where(origin => Bodies.Member(origin.Copy) == Bodies.Member(addition.Code))
-        )
+        var member = Bodies.Member(addition.Code);
+        foreach (var origin in amount.OriginsOf(addition).Where(origin => Bodies.Member(origin.Copy) == member))
             yield return origin.Copy.ToString();
-        if (
-            Bodies.Member(fault.Acquisition) == Bodies.Member(addition.Code)
-            && ReportingStatements.NamedPlace(fault) is { } place
-        )
+        if (Bodies.Member(fault.Acquisition) == member && ReportingStatements.NamedPlace(fault) is { } place)
             yield return place.Name;
 
         // 'work.Bytes' travels with 'work.Entries'.
         if (
-            addition is { Code: MemberAccessExpressionSyntax { Expression: var task } }
-            && fault.TypeOf(task) is { } type
+            addition.Code is MemberAccessExpressionSyntax { Expression: var task }
+            && addition.File.Model.GetTypeInfo(task, fault.CancellationToken).Type is { } type
         )
         {
-            foreach (
-                var member in type.GetMembers()
-                    .Where(member =>
-                        member is IFieldSymbol or IPropertySymbol
-                        && member.CanBeReferencedByName
-                        && SymbolFacts.Same(member.HeldType(), amount.CopyType)
-                    )
-            )
-                yield return $"{task}.{member.Name}";
+            foreach (var part in type.GetMembers().Where(HoldsCopy))
+                yield return $"{task}.{part.Name}";
         }
     }
 
+    private bool HoldsCopy(ISymbol member) =>
+        member is IFieldSymbol or IPropertySymbol
+        && member.CanBeReferencedByName
+        && SymbolFacts.Same(member.HeldType(), amount.CopyType);
+
+    private static SyntaxNode StatementOf(Number addition) =>
+        addition.Call ?? addition.Code.FirstAncestorOrSelf<StatementSyntax>() ?? addition.Code;
+
     /// <summary>In <c>if (bytes &gt; 0) trace.Add(bytes);</c> the test goes too, because a copy has bytes also where the amount is zero.</summary>
-    private StatementSyntax WithGuard(StatementSyntax addition) =>
-        (addition.Parent is BlockSyntax { Statements.Count: 1 } block ? block : addition).Parent
-            is IfStatementSyntax { Else: null, Condition: BinaryExpressionSyntax test } guard
-        && NumberFlow.IsZero(test.Right)
-        && test.Left.IsEquivalentTo(amount.Additions[0].Code, topLevel: false)
+    private static StatementSyntax WithGuard(Number addition)
+    {
+        var statement = (StatementSyntax)addition.Call!.Parent!;
+        return
+            (statement.Parent is BlockSyntax { Statements.Count: 1 } block ? block : statement).Parent
+                is IfStatementSyntax { Else: null, Condition: BinaryExpressionSyntax test } guard
+            && NumberFlow.IsZero(test.Right)
+            && test.Left.IsEquivalentTo(addition.Code, topLevel: false)
             ? guard
-            : addition;
-
-    private bool TryRemoveSubtractions(SourceEdit edit, StatementSyntax addition)
-    {
-        List<StatementSyntax> removed = [];
-        if (
-            !amount.Subtractions.TrueForAll(subtraction =>
-                CallWith(subtraction) is { } call && TryRemove(edit, call, removed)
-            )
-        )
-            return false;
-        foreach (var member in removed.Append(addition).Select(Bodies.Member).Distinct())
-            DeadCode.Remove(
-                edit,
-                fault.Source,
-                member,
-                removed.Where(member.Contains),
-                member.Contains(addition) ? [addition] : [],
-                fault.CancellationToken,
-                removesEmptyFinally: true
-            );
-        return true;
-    }
-
-    /// <summary>An argument with an effect, such as <c>_sizes.Dequeue()</c>, stays. A private helper that only subtracts goes, with its calls.</summary>
-    private bool TryRemove(SourceEdit edit, InvocationExpressionSyntax call, List<StatementSyntax> removed)
-    {
-        var effects = call.ArgumentList.Arguments.Where(argument => !_purity.IsPure(argument)).ToList();
-        if (effects is [] && MethodThatOnlyRuns(call) is { } helper)
-            return TryRemoveHelper(edit, helper, removed);
-        if (
-            (call.Parent as ConditionalAccessExpressionSyntax ?? (ExpressionSyntax)call).Parent
-            is not ExpressionStatementSyntax statement
-        )
-            return false;
-
-        if (effects is [])
-            removed.Add(statement);
-        else
-            edit.DropComments(statement)
-                .ReplaceStatement(
-                    statement,
-                    [.. effects.Select(argument => NewStatement.Line($"_ = {argument.Expression};"))]
-                );
-        edit.Restated.Add(call);
-        return true;
-    }
-
-    private static MethodDeclarationSyntax? MethodThatOnlyRuns(InvocationExpressionSyntax call) =>
-        call.Parent switch
-        {
-            ArrowExpressionClauseSyntax body => body.Parent as MethodDeclarationSyntax,
-            ExpressionStatementSyntax { Parent: BlockSyntax { Statements.Count: 1 } body } => body.Parent
-                as MethodDeclarationSyntax,
-            _ => null,
-        };
-
-    private bool TryRemoveHelper(SourceEdit edit, MethodDeclarationSyntax declaration, List<StatementSyntax> removed)
-    {
-        var helper = fault.Source.Model.GetDeclaredSymbol(declaration, fault.CancellationToken);
-        if (
-            helper
-            is not { DeclaredAccessibility: Accessibility.Private, ContainingType.DeclaringSyntaxReferences: [_] }
-        )
-            return false;
-
-        edit.DropComments(declaration).Replace(declaration.FullSpan, "");
-        return Expressions.UsesOf(fault, helper).ToList() is [_, ..] uses
-            && uses.TrueForAll(use => use.Parent is InvocationExpressionSyntax call && TryRemove(edit, call, removed));
+            : statement;
     }
 }

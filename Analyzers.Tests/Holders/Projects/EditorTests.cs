@@ -122,14 +122,13 @@ public sealed class EditorTests : IDisposable
     }
 
     [Fact]
-    public async Task FixThatFailsItsCheck_SaysWhyInItsTitle()
+    public async Task FixThatFailsItsCheck_IsNotOffered()
     {
         _solution.AddThreeProjects(Outbox + ObsoleteCounterAttribute);
 
         var actions = await ActionsAsync(Assert.Single(await FindingsAsync("App")));
 
-        Assert.Matches("^Cannot apply \"Count the bytes .*\", because .* would cause CS0612", actions[0].Title);
-        Assert.Equal(Accept, actions[^1].Title);
+        Assert.Equal(Accept, Assert.Single(actions).Title);
     }
 
     [Theory]

@@ -28,10 +28,11 @@ internal sealed record AmountMethod(IMethodSymbol Symbol, IParameterSymbol Amoun
         if (member is not IMethodSymbol { MethodKind: not MethodKind.Constructor } method)
             return null;
 
-        var contract = fault.Source.Contracts.For(method.ReducedFrom ?? method);
         var amounts =
             from parameter in method.Parameters
-            let own = contract.Parameter(parameter.Ordinal + (method.ReducedFrom is null ? 0 : 1))
+            let own = fault.Source.Refunds.ContractOf(
+                method.ReducedFrom?.Parameters[parameter.Ordinal + 1] ?? parameter
+            )
             where NumericTypes.IsNumeric(parameter.Type) && (own.Releases || own.Reports is not null)
             select new AmountMethod(method, parameter, own);
         return amounts.ToList() is [var only] ? only : null;

@@ -13,6 +13,8 @@ internal static class CopyScope
     /// <summary>The statements that may use the copy from a place on. None in an expression body.</summary>
     public static List<StatementSyntax> From(Fault fault, CopyPlace place)
     {
+        if (fault.Acquisition is ParameterSyntax)
+            return Bodies.Of(Bodies.Around(fault.Acquisition)) is BlockSyntax whole ? [.. whole.Statements] : [];
         if (
             fault.Acquisition.FirstAncestorOrSelf<StatementSyntax>() is not { } origin
             || Bodies.Around(origin) != Bodies.Around(fault.Acquisition)

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;
@@ -35,16 +36,45 @@ internal sealed class CopyUpdates
         && All.TrueForAll(update => new Purity(_fault.Source, _fault.CancellationToken).IsPure(update.Amount))
         && All.Select(update => (update.Account.Name, AmountOf(update))).Distinct().Count() <= 1;
 
+    /// <summary>Whether the finding says that what is added is not the size of the copy.</summary>
+    public bool HasWrongAmount =>
+        _fault.Diagnostic.Id == Descriptors.MT1003PartlyReported.Id
+        || (
+            _fault.Diagnostic.Id == Descriptors.MT1005WrongAmount.Id
+            && !Releases.Exists(release => release.Node.Contains(_fault.Node))
+        );
+
+    /// <summary>Whether the member only adds, and other code gets the number or subtracts without adding, as a send window does.</summary>
+    public bool MayBeSubtractedElsewhere =>
+        this is { Reports: [var report, ..], Releases: [] }
+        && (
+            report.Account is not TraceAccount { CanSubtract: true }
+            || ReportedNumbers.LeaveMember(_fault)
+            || HasMemberThatOnlySubtracts(_fault.UpdatesOf(report.Account))
+        );
+
+    public static bool HasMemberThatOnlySubtracts(IEnumerable<AccountUpdate> updates) =>
+        updates.GroupBy(update => Bodies.Member(update.Node)).Any(member => member.All(update => !update.Adds));
+
     /// <summary>An expression for the bytes of a copy that needs no release of its own. Null if there is none.</summary>
     public static string? SizeOf(Fault fault, string copy, ITypeSymbol type, bool mayBeNull = false) =>
         PlainSizes.Of(copy, type, mayBeNull)
-        ?? (
-            fault.HasReleaseHalf || mayBeNull
-                ? null
-                : Amounts
-                    .Of(copy, type, MemoryPortion.All, fault.Source.Model, fault.Source.Contracts, fault.Node.SpanStart)
-                    .FirstOrDefault()
-        );
+        ?? (fault.HasReleaseHalf || mayBeNull ? null : NumberOf(fault, copy, type, mayBeNull));
+
+    /// <summary>The same for any copy, if its trace takes only numbers.</summary>
+    public static string? NumberOf(Fault fault, string copy, ITypeSymbol type, bool mayBeNull) =>
+        PlainSizes.Of(copy, type, mayBeNull)
+        ?? Amounts
+            .Of(
+                mayBeNull ? copy + "?" : copy,
+                type,
+                MemoryPortion.All,
+                fault.Source.Model,
+                fault.Source.Contracts,
+                fault.Node.SpanStart
+            )
+            .Select(amount => mayBeNull ? amount + " ?? 0" : amount)
+            .FirstOrDefault();
 
     /// <summary>The amount without the numeric locals that lead to it, so that it can be computed before their declarations.</summary>
     public string AmountOf(AccountUpdate update) => Inlined(update.Amount, update.Minus);

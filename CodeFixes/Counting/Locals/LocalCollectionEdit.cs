@@ -25,7 +25,10 @@ internal static class LocalCollectionEdit
                 CopyScope.LocalCollectionOf(fault, call) is not null
                 && fault.SymbolOf(call) is IMethodSymbol { ReturnsVoid: true }
             select call;
-        if (insertions.ToList() is not [var insertion] || PlainSizes.CanChange(place.Type) || place.MayBeNull)
+
+        // The rules show a change of a size that has [MemoryBytes].
+        var mayChange = PlainSizes.Has(place.Type) && PlainSizes.CanChange(place.Type);
+        if (insertions.ToList() is not [var insertion] || mayChange || place.MayBeNull)
             return null;
         var batch = CopyScope.LocalCollectionOf(fault, insertion)!;
         if (
@@ -47,10 +50,12 @@ internal static class LocalCollectionEdit
             return null;
         var each = NewNames.For("counted", insertion);
         return place
-            .Write([account.Add(PlainSizes.Of(place.Name, place.Type)!)])
+            .Write([account.Add(SizeOf(place.Name))])
             .WrapInTry(
                 [.. EarlyRelease.Following(declaration)],
-                Block($"foreach (var {each} in {batch.Name})", account.Subtract(PlainSizes.Of(each, place.Type)!))
+                Block($"foreach (var {each} in {batch.Name})", account.Subtract(SizeOf(each)))
             );
+
+        string SizeOf(string copy) => CopyUpdates.NumberOf(fault, copy, place.Type, mayBeNull: false)!;
     }
 }

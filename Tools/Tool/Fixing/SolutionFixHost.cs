@@ -16,6 +16,8 @@ internal sealed class SolutionFixHost(
     Refusals refusals
 ) : FixHost
 {
+    public override bool SelectsWholeProjects => true;
+
     public override AnalyzerOptions OptionsOf(Project project) => settings.AddTo(project.AnalyzerOptions);
 
     public override async Task<HolderFindings?> HoldersAsync(Solution solution, CancellationToken cancellationToken)
