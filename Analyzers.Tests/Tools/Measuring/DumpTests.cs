@@ -183,7 +183,11 @@ public sealed partial class DumpTests
 
         await RunAsync("--output", file);
         await process.StandardInput.WriteLineAsync();
-        await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);
+
+        // The runtime's dump writer prints to the same stream.
+        string? line;
+        while ((line = await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken)) != "ready")
+            Assert.NotNull(line);
         var text = await RunAsync("--since", file, "--output", file);
 
         var report = JsonHeapReport.Read(file);
