@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -34,13 +35,11 @@ public sealed class LibraryCacheTests
 
     [Theory]
     [InlineData("IMemoryCache", "cache.Get<Photo>(key)")]
-    [InlineData("IMemoryCache", "cache.Get<string>(key)")]
     [InlineData("IMemoryCache", "((Photo)cache.Get(key)).Data.ToArray()")]
     [InlineData("IMemoryCache", "cache.TryGetValue(key, out var found) ? (byte[])found : null")]
     [InlineData("IMemoryCache", "await cache.GetOrCreateAsync(key, _ => Task.FromResult(made))")]
     [InlineData("MemoryCache", "cache.TryGetValue(key, out Photo found) ? found.Data : null")]
     [InlineData("IDistributedCache", "await cache.GetAsync(key)")]
-    [InlineData("IDistributedCache", "cache.GetString(key)")]
     [InlineData("HybridCache", "await cache.GetOrCreateAsync(key, _ => new ValueTask<Photo>(made))")]
     [InlineData("HybridCache", "await cache.GetOrCreateAsync(key, made, (state, _) => new ValueTask<Photo>(state))")]
     [InlineData("IFusionCache", "cache.GetOrSet<Photo>(key, _ => made, TimeSpan.Zero).Data")]
@@ -55,6 +54,9 @@ public sealed class LibraryCacheTests
 
     [Theory]
     [InlineData("IMemoryCache", "_kept.Add(cache.Get<User>(key));")]
+    [InlineData("IMemoryCache", "_kept.Add(cache.Get<string>(key));")]
+    [InlineData("IMemoryCache", "_kept.Add(cache.Get<(byte[], int[])>(key).Item2);")]
+    [InlineData("IDistributedCache", "_kept.Add(cache.GetString(key));")]
     [InlineData("IMemoryCache", "_kept.Add(((User)cache.Get(key)).Name);")]
     [InlineData("IMemoryCache", "_kept.Add(cache.Get<Photo>(key).Name);")]
     [InlineData("IMemoryCache", "cache.Set(key + 1, cache.Get<byte[]>(key).ToArray());")]
@@ -63,6 +65,77 @@ public sealed class LibraryCacheTests
     [InlineData("ConcurrentLru<string, byte[]>", "cache.AddOrUpdate(key + 1, cache.GetOrAdd(key, _ => []));")]
     public async Task SmallObjectOrUseWithoutHolder_GetsNoFinding(string cache, string body) =>
         Assert.Empty(await CheckAsync(Viewer(cache, body)));
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.Scale(500))];
+
+    /// <summary>Puts a value into collections and classes, and gets it from the cache in one of several ways.</summary>
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task CachedValue_IsPayload_OnlyWithBytesWithinTwoLevels(int seed)
+    {
+        var random = new Random(seed);
+        string[] bytes = ["byte[]", "ReadOnlyMemory<byte>", "List<byte>", "Stream", "ArraySegment<byte>"];
+        string[] others =
+        [
+            "string",
+            "char[]",
+            "int[]",
+            "List<long>",
+            "float[]",
+            "Guid[]",
+            "Version",
+            "HashSet<string>",
+        ];
+        string[] collections = ["#", "#", "List<#>", "Dictionary<string, #>", "(int, #)"];
+        string[] reads =
+        [
+            "cache.Get<#>(key)",
+            "(#)cache.Get(key)",
+            "Find<#>(key)",
+            "cache.TryGetValue(key, out # found) ? found : default",
+        ];
+        var (isBytes, levels) = (random.Next(2) == 0, random.Next(4));
+        var (type, classes) = (Pick(collections).Replace("#", Pick(isBytes ? bytes : others)), "");
+        for (var level = 0; level < levels; level++)
+        {
+            classes += $"public sealed record Level{level}(string Name, int[] Ids, {type} Content);";
+            type = Pick(collections).Replace("#", $"Level{level}");
+        }
+
+        var body = $"_kept.Add({Pick(reads).Replace("#", type)}); T Find<T>(string name) => cache.Get<T>(name);";
+
+        Assert.Equal(isBytes && levels <= 2 ? ["MT1010"] : [], await CheckAsync(Viewer("IMemoryCache", body, classes)));
+
+        string Pick(string[] choices) => choices[random.Next(choices.Length)];
+    }
+
+    [Fact]
+    public async Task CachedString_IsPayloadBehindAnAnnotatedWrapper()
+    {
+        const string Wrapper =
+            "public static class Pages { [LendsMemory] public static string Html(IMemoryCache cache) => cache.Get<string>(1); }";
+
+        Assert.Equal(["MT1010"], await CheckAsync(Viewer("IMemoryCache", "_kept.Add(Pages.Html(cache));", Wrapper)));
+    }
+
+    [Theory]
+    [InlineData("Console.Write(cache.GetString(key));", false)]
+    [InlineData("Ids.All.TryGetValue(key, out _);", false)]
+    [InlineData("_kept.Add(cache.Get(key));", true)]
+    public async Task MemberThatIsTooLarge_IsNamedOnlyIfItMayGetBytes(string statement, bool isNamed)
+    {
+        var nesting = $"{new string('{', MemberSize.MaxDepth)}{new string('}', MemberSize.MaxDepth)}";
+
+        var rules = await CheckAsync(
+            Viewer(
+                "IDistributedCache",
+                statement + nesting,
+                "static class Ids { public static Dictionary<string, int> All = []; }"
+            )
+        );
+
+        Assert.Equal(isNamed, rules.Contains("MT5002"));
+    }
 
     [Fact]
     public async Task TurnedOff_NothingIsFollowed() =>
@@ -114,12 +187,13 @@ public sealed class LibraryCacheTests
         Assert.False(CacheLibraries.MayBeUsedIn(viewer));
     }
 
-    private static Compilation Viewer(string cache, string body) =>
+    private static Compilation Viewer(string cache, string body, string classes = "") =>
         HolderRun
             .Project(
                 "App",
                 $$"""
-                {{Prelude}}public class Viewer({{cache}} cache)
+                {{Prelude}}{{classes}}
+                public class Viewer({{cache}} cache)
                 {
                     private readonly List<object> _kept = [];
                     public async Task ShowAsync(string key, Photo made) { {{body}} }

@@ -111,9 +111,9 @@ public sealed class ScaleTests
 
     [Theory]
     [InlineData("x++;", "", MemberSize.MaxStatements - 2, "MT1010 MT1010")]
-    [InlineData("x++;", "", MemberSize.MaxStatements - 1, "MT5002 MT1010")]
+    [InlineData("x++;", "", MemberSize.MaxStatements - 1, "MT5001 MT5002 MT1010")]
     [InlineData("if (x > #) {", "}", 200, "MT1010 MT1010")]
-    [InlineData("if (x > #) {", "}", MemberSize.MaxDepth / 2, "MT5002 MT1010")]
+    [InlineData("if (x > #) {", "}", MemberSize.MaxDepth / 2, "MT5001 MT5002 MT1010")]
     public async Task A_member_above_a_limit_is_named_and_the_others_are_checked(
         string opening,
         string closing,
@@ -127,6 +127,41 @@ public sealed class ScaleTests
             expected,
             await HolderRun.RulesInAsync(Cache + Reader(Repeat(opening, count) + Repeat(closing, count)) + other)
         );
+    }
+
+    [Theory]
+    [InlineData("Console.Write(text);", "Run([], \"\");", false)]
+    [InlineData("Console.Write(Name());", "Console.Write(Page().Length);", false)]
+    [InlineData("Console.Write(text);", "Run(Page(), \"\");", true)]
+    [InlineData("Console.Write(cache.Get(1));", "", true)]
+    [InlineData("Console.Write(Page());", "", true)]
+    [InlineData("Console.Write(_last);", "_last = Page();", true)]
+    [InlineData("_bytes++;", "", true)]
+    public async Task A_member_above_a_limit_is_named_only_if_it_may_have_bytes(
+        string inside,
+        string outside,
+        bool isNamed
+    )
+    {
+        var rules = await HolderRun.RulesInAsync(
+            $$"""
+            {{Cache}}
+            class Report(ICache cache)
+            {
+                [CountsMemory] long _bytes;
+                byte[] _last = [];
+                string Name() => "";
+                byte[] Page() => cache.Get(1);
+                void Start() { {{outside}} }
+                void Run(byte[] page, string text) { {{inside}} {{Repeat("{", MemberSize.MaxDepth)}} {{Repeat(
+                "}",
+                MemberSize.MaxDepth
+            )}} }
+            }
+            """
+        );
+
+        Assert.Equal(isNamed, rules.Contains("MT5002", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -17,12 +17,15 @@ internal static class MemberSize
     /// <summary>What the member around some code has too much of, in words. Null if it is within the limits.</summary>
     public static string? ExcessAround(SyntaxNode code)
     {
-        // All top-level statements are one member.
-        var member = code.FirstAncestorOrSelf<SyntaxNode>(node => IsMember(node) || node is CompilationUnitSyntax);
+        var member = MemberAround(code);
         return member?.Span.Length > MaxDepth
             ? s_excesses.GetValue(member, static one => new(Measure(one))).Value
             : null;
     }
+
+    /// <summary>All top-level statements are one member, which is their file.</summary>
+    public static SyntaxNode? MemberAround(SyntaxNode code) =>
+        code.FirstAncestorOrSelf<SyntaxNode>(node => IsMember(node) || node is CompilationUnitSyntax);
 
     private static bool IsMember(SyntaxNode node) => node is MemberDeclarationSyntax and not GlobalStatementSyntax;
 

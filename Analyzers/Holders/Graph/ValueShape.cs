@@ -28,11 +28,19 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
 
     public bool IsBuffer => Kind is ShapeKind.Bytes or ShapeKind.Text;
 
+    /// <summary>A buffer of <c>byte</c>, or a stream. A buffer of other numbers is none.</summary>
+    public bool IsRawBytes =>
+        (Kind == ShapeKind.Bytes || (Kind == ShapeKind.Object && IsOutput))
+        && Parts is [] or [{ Type.SpecialType: SpecialType.System_Byte }];
+
     /// <summary>It has no storage of its own, like a span or a lazy sequence.</summary>
     public bool IsView => type is IPointerTypeSymbol || ModelTable.Shipped.HasTag("window", type.Name, "*");
 
     /// <summary>A stream, a writer or a builder.</summary>
     public bool IsOutput => HasTag("output");
+
+    /// <summary>A writer whose destination can change.</summary>
+    public bool CanBeRedirected => ModelTable.Shipped.HasTag("redirects", type.Name, "Reset");
 
     /// <summary>What is written to it stays in memory.</summary>
     public bool Grows => HasTag("grows") || HasTag("accumulates");

@@ -17,8 +17,8 @@ internal sealed record PayloadFact : FlowFact
     /// <summary>The bytes belong to an object from a <c>[TracksMemory]</c> member, whose report the path engine checks.</summary>
     public bool IsTracked { get; init; }
 
-    /// <summary>The value is from a library cache, which has small objects too. An object is an entry there only if it has a buffer.</summary>
-    public bool NeedsBuffer { get; init; }
+    /// <summary>The value is from a library cache, which mostly has captions, ids and settings. Strings and other numbers are no payload there.</summary>
+    public bool IsOnlyBytes { get; init; }
 
     /// <summary>Set if the value is the very collection that a holder has. Its consumers may have it in other fields.</summary>
     public HolderScope? CollectionOf { get; init; }

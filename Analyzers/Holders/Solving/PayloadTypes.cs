@@ -14,14 +14,17 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     public IEnumerable<PayloadFact> In(ValueShape value, PayloadFact fact)
     {
         var kind = KindIn(value);
-        var mayBeEntry = kind == ShapeKind.Bytes || !fact.NeedsBuffer;
-        var found = Find(value, fact, kind, part => mayBeEntry && (MayHave(part, kind) || IsNativeBlock(part)));
+        var found = Find(value, fact, kind, part => MayHave(part, kind) || IsNativeBlock(part));
 
         // Of the strings in a pair, the first is the key.
         return kind == ShapeKind.Bytes || value.Layers.Any(layer => layer.Type.IsUnion())
             ? found
             : found.Reverse().Take(1);
     }
+
+    /// <summary>The payload in the objects that are made of a buffer. One without a buffer has only parsed values.</summary>
+    public IEnumerable<PayloadFact> InRows(ValueShape rows, PayloadFact fact) =>
+        KindIn(rows) == ShapeKind.Bytes ? In(rows, fact) : In(rows, fact).Where(row => row.Entry is null);
 
     /// <summary>The payload in a member of an entry. Beside the entry's own buffer, an object without one is only a link.</summary>
     public IEnumerable<PayloadFact> InMember(ValueShape member, PayloadFact entry)
@@ -110,13 +113,17 @@ internal sealed class PayloadTypes(ShapeTable shapes)
     /// <summary>An entry whose declared type shows no payload can be cast to a class with some, or to one without.</summary>
     private IEnumerable<PayloadFact> Cast(PayloadFact fact, ValueShape target) =>
         shapes.Has(fact.Entry!, KindIn(fact.Entry!)) ? [fact]
-        : MayHave(target, KindIn(fact.Entry!)) ? [fact with { Entry = target }]
+        : MayHave(target, KindIn(fact.Entry!)) && Admits(fact, target) ? [fact with { Entry = target }]
         : [];
 
     /// <summary>A cache can lend its entries as a marker interface, so the classes that implement it count too.</summary>
     private bool MayHave(ValueShape value, ShapeKind buffer) =>
         shapes.Has(value, buffer)
         || value.Contents().SelectMany(content => content.Shape.SelfAndSubtypes).Any(form => shapes.Has(form, buffer));
+
+    /// <summary>A cached <c>object</c> or <c>T</c> is judged where it gets a type.</summary>
+    private bool Admits(PayloadFact fact, ValueShape part) =>
+        !fact.IsOnlyBytes || part.Kind == ShapeKind.Any || Array.Exists(part.SelfAndSubtypes, shapes.HasRawBytes);
 
     /// <summary><c>record struct Block(nint Start, int Length)</c></summary>
     private static bool IsNativeBlock(ValueShape entry) =>
@@ -144,7 +151,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         Func<ValueShape, bool> isEntry
     )
     {
-        foreach (var (path, part) in value.Contents())
+        foreach (var (path, part) in value.Contents().Where(content => Admits(fact, content.Shape)))
         {
             // TPage Get<TPage>() where TPage : Page
             var bounds = (part.Type as ITypeParameterSymbol)?.ConstraintTypes.Select(shapes.Of);

@@ -42,9 +42,44 @@ internal sealed class LocalBuffers(FlowGraph graph)
         return buffers[false].Concat(buffers[true].Where(store => !kept.Contains(store.Chain.Arrival.Step.Node)));
     }
 
+    /// <summary>
+    /// The local buffer or collection in which an <c>await</c> has the copies of all earlier iterations: the loop neither empties nor
+    /// replaces it. Otherwise null.
+    /// </summary>
+    public Node? GathererAt(Arrival wait)
+    {
+        if (wait is not { Kind: HolderKind.Await, Step.Payload: { IsCopy: true, Acquisition: { } copy } })
+            return null;
+        var function = wait.Step.Node.Function;
+        return
+            copy.Function == function
+            && wait.Step.History.FirstOrDefault(EntersNewContainer)?.Node is { } container
+            && container.Function == function
+            && Repeats(function, copy.Syntax, container)
+            && !container.Aliases().SelectMany(name => name.Origins()).Any(IsOtherObject)
+            && !IsRewoundIn(function, container)
+            ? container
+            : null;
+
+        bool IsOtherObject(Node origin) =>
+            origin.Allocation != Allocation.None && !wait.Step.History.Any(step => step.Node == origin);
+    }
+
     /// <summary>Whether a function can go from some code to that code again, and still have the same buffer.</summary>
     public static bool Repeats(FlowFunction function, SyntaxNode code, Node buffer) =>
         function.Control.At(code).Exists(point => function.Control.CanRepeat(point, without: [buffer.Syntax]));
+
+    private static bool EntersNewContainer(Step step) =>
+        step
+            is {
+                Fact.Write: { Kind: WriteKind.Fill or WriteKind.Insert, Place: null },
+                Node.Allocation: Allocation.New
+            }
+        && step.Node.Shape is { IsChannel: false, IsConcurrent: false } and ({ Grows: true } or { HasCollection: true })
+        && !ModelTable.Shipped.HasTag("drains", step.Node.Shape.Type.Name, "*");
+
+    private bool IsRewoundIn(FlowFunction function, Node buffer) =>
+        RewindsOf(buffer).Exists(rewind => Repeats(function, rewind.Syntax, buffer));
 
     /// <summary>A pipe loses what its reader takes. An array that is filled from its start each time has one entry.</summary>
     private static bool Appends(Chain fill) =>
@@ -68,7 +103,7 @@ internal sealed class LocalBuffers(FlowGraph graph)
         return HasBuffer(frame.Function, fill)
             && Repeats(frame.Function, frame.Syntax, buffer)
             && GetsAnotherEntry(frame.Function, fill)
-            && !RewindsOf(buffer).Exists(rewind => Repeats(frame.Function, rewind.Syntax, buffer));
+            && !IsRewoundIn(frame.Function, buffer);
     }
 
     /// <summary>A loop in a caller of the function that creates the buffer gets a new one each time.</summary>

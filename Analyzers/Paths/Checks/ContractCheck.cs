@@ -127,7 +127,10 @@ internal sealed class ContractCheck : Check
             var isLent =
                 obligation.Has(PlaceFlags.InExistingObject)
                 && (obligation.Origin.Source.Portion == Portion.None || result.Has(TypeTraits.View));
-            if (isInCallersObject || (isLent && obligation.StoredIn is not null))
+
+            // A copy of a borrow that stays in a field has the verdict of that holder.
+            var isOfHolder = obligation.IsPayload && obligation.Has(PlaceFlags.InExistingObject);
+            if (isInCallersObject || ((isLent || isOfHolder) && obligation.StoredIn is not null))
                 continue;
 
             // An owner from a field is transferred like a new one, as by 'Job Take() => _jobs.Dequeue();'.

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Common.Syntax;
+using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
@@ -36,7 +38,7 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
             where finding.IsOutOfBudget && finding.Location.SourceTree == model.SyntaxTree
             select (Place: finding.Location, Cause: "too many paths, and some are not checked");
         var places = unfinished
-            .Concat(LargeMembersIn(model.SyntaxTree.GetRoot(cancellation)))
+            .Concat(LargeMembersIn(model.SyntaxTree.GetRoot(cancellation), analysis, cancellation))
             .Where(stop => !GeneratedCode.Contains(stop.Place, analysis.Compilation));
         foreach (var (place, cause) in places.Distinct())
         {
@@ -47,15 +49,34 @@ public sealed class MT5002AnalysisStopped() : MemTraceAnalyzer(Descriptors.MT500
         }
     }
 
-    private static IEnumerable<(Location Place, string Cause)> LargeMembersIn(SyntaxNode file) =>
+    private static IEnumerable<(Location Place, string Cause)> LargeMembersIn(
+        SyntaxNode file,
+        SharedAnalysis analysis,
+        CancellationToken cancellation
+    ) =>
         from member in Declarations
             .TypesIn(file)
             .SelectMany(type => type.Members)
             .Concat(file.ChildNodes().OfType<GlobalStatementSyntax>().Take(1))
         let excess = MemberSize.ExcessAround(member)
-        where excess is not null
+        where
+            excess is not null && MayHaveBytes(member is GlobalStatementSyntax ? file : member, analysis, cancellation)
         let name = member.ChildTokens().FirstOrDefault(token => token.IsKind(SyntaxKind.IdentifierToken))
         select ((name.Parent is null ? member.GetFirstToken() : name).GetLocation(), $"{excess}, and is not checked");
+
+    /// <summary>Whether a member that is not read names a copy, a borrow or a counter, or gets payload.</summary>
+    private static bool MayHaveBytes(SyntaxNode member, SharedAnalysis analysis, CancellationToken cancellation)
+    {
+        var naming =
+            from user in analysis.Contracts(cancellation)?.Names.UsersIn(member.SyntaxTree) ?? []
+            where user.Roles.HasFlag(MentionRole.Copy)
+            select (SyntaxNode)user.Member;
+        var reached =
+            from holder in analysis.Holders(cancellation).Holders
+            where holder.Kind == HolderKind.Unchecked
+            select holder.Stores[0].Syntax;
+        return naming.Concat(reached).Any(code => MemberSize.MemberAround(code) == member);
+    }
 
     private Diagnostic DiagnosticFor(ISymbol member, Location place, MemberPart? part, string cause) =>
         Diagnostic.Create(

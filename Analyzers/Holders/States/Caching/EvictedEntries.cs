@@ -66,12 +66,13 @@ internal sealed class EvictedEntries(
 
     private bool HasBytes(AccessSlot field) => graph.Shapes.Has(graph.Shapes.Of(field.Type!), ShapeKind.Bytes);
 
-    /// <summary>The collections that the cache lends from, also inside a collection class that the chain reads.</summary>
+    /// <summary>The collections and buffers that the cache lends from, also inside a collection class that the chain reads.</summary>
     private IEnumerable<AccessSlot> StorageOf(INamedTypeSymbol cache, Chain chain) =>
         caches
             .StorageOf(cache)
             .Union(LoadsOf(chain).Select(load => load.Slot!).Where(caches.Storage.Contains))
-            .Where(storage => caches.IsCollection(storage) && !caches.IsInEntry(storage))
+            .Where(storage => caches.IsCollection(storage) || caches.IsSingleBuffer(storage))
+            .Where(storage => !caches.IsInEntry(storage))
             .Where(HasEntries);
 
     /// <summary>A collection class that grows moves its elements into a new array. Its objects are not told apart.</summary>

@@ -28,6 +28,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
                     : FirstUsesOf(read.To, MaxDepth, leavesFunction: true)
             )
             .ToList();
+        if (graph.UsesOf(collection, EdgeKind.Load).Select(RestorationBy).OfType<Edge>().FirstOrDefault() is { } undo)
+            return new(UseKind.Read, undo.Syntax);
+
         var worst = uses.OrderByDescending(use => use.Kind).FirstOrDefault() ?? new(UseKind.Unknown, null);
 
         // An array has no removal: its owner moves an index.
@@ -35,6 +38,26 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         var isLookedUp = worst.Kind != UseKind.Overwritten && IsLookupTable(collection);
         var isSentAway = uses is [_, ..] && uses.TrueForAll(use => use.Kind == UseKind.Unknown);
         return onlyGrows || isLookedUp || isSentAway ? worst with { Kind = UseKind.Read } : worst;
+    }
+
+    /// <summary>
+    /// <c>var step = _undo.Pop(); _pages[step.Id] = step.Before;</c>: an element goes unchanged into another collection, under the key that it
+    /// was kept with. A free buffer would get a new key.
+    /// </summary>
+    private Edge? RestorationBy(Edge read)
+    {
+        var parts = Graphs.Closure([read.To], NextOf);
+        var isChanged =
+            parts.Skip(1).Any(part => part.In.Exists(edge => edge is { Kind: EdgeKind.Write, Slot.Field: not null }))
+            || UsesOf(read.To, MaxDepth, leavesFunction: true).Exists(use => use.Kind == UseKind.Overwritten);
+        return isChanged ? null : parts.Where(MayHaveBytes).SelectMany(part => part.Out).FirstOrDefault(IsUnderOwnKey);
+
+        bool IsUnderOwnKey(Edge store) =>
+            UseBy(store)?.Kind == UseKind.Kept
+            && ElementRemovals.SelectorsOf(read.Function.Code.OperationOf(store.Syntax)).FirstOrDefault() is { } key
+            && graph.Shapes.Of(key.Type!) is var shape
+            && !graph.Shapes.Has(shape, ShapeKind.Bytes)
+            && read.Function.Code.InputsOf(key).Exists(input => input.Syntax == read.Syntax);
     }
 
     /// <summary>A lender returns the value on some path that does not load other bytes into it. That is a hit.</summary>

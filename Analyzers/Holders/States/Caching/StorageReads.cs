@@ -18,8 +18,7 @@ internal sealed class StorageReads(FlowGraph graph, Solver solver, Caches caches
             from stored in caches.Storage
             where caches.IsInCache(stored.Key)
             from lender in stored.Where(caches.IsLenderInSight).OrderBy(body => body.Source.Field is null).Take(1)
-            let isAnnotated = lender.Source.Field is not null
-            where isAnnotated || PayloadIn(stored.Key, lender.Source).Any(fact => IsInCollection(stored.Key, fact))
+            where HasEntries(stored.Key, lender.Source)
             from field in LinksBeside(stored.Key).Prepend(stored.Key)
             group lender.Source by field;
         foreach (var lenders in starts.ToList())
@@ -44,6 +43,11 @@ internal sealed class StorageReads(FlowGraph graph, Solver solver, Caches caches
     }
 
     /// <summary>A lender also returns from its loader or its file. A single buffer in those is no entry.</summary>
+    private bool HasEntries(AccessSlot storage, Source lender) =>
+        lender.Field is not null
+        || caches.IsSingleBuffer(storage)
+        || PayloadIn(storage, lender).Any(fact => IsInCollection(storage, fact));
+
     private bool IsInCollection(AccessSlot storage, PayloadFact fact) =>
         new AccessPath(storage, fact.Path).Slots.Any(caches.IsCollection);
 

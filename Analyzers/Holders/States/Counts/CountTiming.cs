@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using Microsoft.CodeAnalysis;
@@ -23,7 +24,7 @@ internal static class CountTiming
             return isOfTask || count.Kind == CountKind.Lasting;
         return count.IsEnd
             ? UnpinsAfter(count, chain)
-            : !(chain.Arrival.Step.IsInAwaitedTask && EndsBefore(count, chain));
+            : !(chain.Arrival.Step.IsInAwaitedTask && EndsBefore(count, chain)) && !IsOnlyForOneIteration(count, chain);
     }
 
     /// <summary>That is no proof of a fault, because a variable is often read after a wait only for its length.</summary>
@@ -37,7 +38,7 @@ internal static class CountTiming
             HolderKind.Await => !count.IsEnd
                 && count.Function == chain.Store.Function
                 && count.Function.Control.IsBefore(chain.Store.Syntax, count.Syntax)
-                && !chain.Arrival.IsInNextIteration,
+                && !IsFromEarlierIteration(count, chain),
             HolderKind.Task => count.IsDelayed && IsInsideTask(count.Syntax, chain),
             _ => false,
         };
@@ -98,6 +99,37 @@ internal static class CountTiming
             LocalBuffers.Repeats(count.Function, end, fill.Arrival.Step.Node)
             || !(count.Function == fill.Arrival.Step.Node.Function || count.Function.Control.IsInLoop(count.Syntax))
         );
+
+    /// <summary>The bytes come from an earlier iteration, and so does a count that follows the <c>await</c> in their loop.</summary>
+    private static bool IsFromEarlierIteration(Count count, Chain wait) =>
+        wait.Arrival.IsInNextIteration
+        || (
+            wait.Gatherer is { } container
+            && count.Function.Control.IsBefore(wait.Store.Syntax, wait.Payload.Acquisition!.Syntax)
+            && LocalBuffers.Repeats(count.Function, count.Syntax, container)
+        );
+
+    /// <summary><c>frame.Write(page); using (Reserve(page.Length)) await turn;</c>: the earlier pages wait without a count.</summary>
+    private static bool IsOnlyForOneIteration(Count count, Chain wait)
+    {
+        if (wait.Gatherer is not { } container || count.Function != container.Function || count.Ends is [])
+            return false;
+        var (control, code) = (count.Function.Control, count.Function.Code);
+        var endsInEachIteration = Repeats(count.Syntax) && !control.CanFollow(count.Syntax, count.Syntax, count.Ends);
+        var measuresContainer = count.Terms.Any(term => term.Step.History.Any(step => step.Node == container));
+        return endsInEachIteration
+            && !measuresContainer
+            && !code.InputsOf(count.Syntax).Select(Definitions.VariableOf).OfType<ILocalSymbol>().Any(IsRunningTotal);
+
+        bool Repeats(SyntaxNode part) => LocalBuffers.Repeats(count.Function, part, container);
+
+        bool IsRunningTotal(ILocalSymbol number) =>
+            code.Definitions.Of(number).Where(write => write.Code is { } place && Repeats(place)).ToList()
+                is [_, ..] inLoop
+            && inLoop.TrueForAll(write =>
+                code.Definitions.ReadsOf(number).Exists(old => write.Code!.Contains(old.Syntax))
+            );
+    }
 
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
     private static bool EndsBefore(Count count, Chain wait)

@@ -5,7 +5,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
 
-/// <summary>Tells whether a call uses only <see cref="MemoryStream"/>s that the code on its way has created. Such a call never waits.</summary>
+/// <summary>Tells whether a call uses only streams over memory that the code on its way has created. Such a call never waits.</summary>
 /// <remarks>One reader class often serves a socket too. So each value is traced back through the very calls that have led to it.</remarks>
 internal sealed class MemoryStreams(FlowGraph graph)
 {
@@ -35,7 +35,7 @@ internal sealed class MemoryStreams(FlowGraph graph)
                 made?.Node.Construction is { Method: var constructor } creation
                 && constructor.IsLibrary()
                 && (
-                    constructor.ContainingType.Name == nameof(MemoryStream)
+                    constructor.HasTag("wraps")
                     || (
                         StreamsOf(creation).Any()
                         && StreamsOf(creation).All(inner => IsInMemory(made with { Node = inner }, depth - 1))

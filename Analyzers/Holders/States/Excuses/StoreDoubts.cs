@@ -56,8 +56,11 @@ internal sealed class StoreDoubts(
     public Count? CountForBothCopies(Chain chain) =>
         counts.Along(chain).Find(count => MayCoverBothCopies(count, chain));
 
+    /// <summary>A buffer that gathers entries is large long before a count at its last use.</summary>
     public Count? CountAfterWait(Chain chain) =>
-        counts.Along(chain).Find(count => CountTiming.BeginsAfterAwait(count, chain));
+        chain.Gatherer is not null
+            ? null
+            : counts.Along(chain).Find(count => CountTiming.BeginsAfterAwait(count, chain));
 
     public SyntaxNode? RemovalInCall(Chain chain) =>
         WithInnerStores(chain)
