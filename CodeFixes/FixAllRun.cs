@@ -9,7 +9,8 @@ namespace MemTrace.CodeFixes;
 
 /// <summary>
 /// One run of Fix All. It changes code only in files that have a selected finding, because the user may have excluded the
-/// others. <see cref="Ownership"/> and a run that edits only attributes may also annotate other files.
+/// others. <see cref="Ownership"/> and a run that edits only attributes may also annotate other files, and
+/// <see cref="FallbackWatches"/> may register a field there.
 /// </summary>
 /// <param name="fix">The fix.</param>
 /// <param name="key">The action to apply. Null for the first one that works at each finding.</param>
@@ -49,8 +50,45 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
         return solution;
     }
 
+    /// <summary>Fixes the selected findings, and then watches the fields that have no exact fix.</summary>
+    public async Task<Solution> FixOrWatchAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
+    {
+        var edited = await (
+            key is null ? FixRepeatedlyAsync(solution, selection) : FixAsync(solution, selection)
+        ).ConfigureAwait(false);
+        List<Fault> left = [];
+        foreach (var file in key == Acceptance.Key ? [] : selection.Where(file => file.Findings.Any(HasWatch)))
+            left.AddRange(await LeftInAsync(file, edited).ConfigureAwait(false));
+        return await new FallbackWatches(new(cancellationToken), cancellationToken)
+            .ApplyAsync(edited, left)
+            .ConfigureAwait(false);
+
+        static bool HasWatch(Diagnostic finding) =>
+            finding.Id == Descriptors.MT1010UncountedHolder.Id
+            || finding.Id == Descriptors.MT1011UncountedCollection.Id;
+    }
+
+    /// <summary>The findings of the selected rules that still need a fix. One that the host left out, or that another action can count, needs none.</summary>
+    private async Task<IEnumerable<Fault>> LeftInAsync(SelectedFindings file, Solution edited)
+    {
+        var source = await file.Source.EditedAsync(edited, cancellationToken).ConfigureAwait(false);
+        var before = await file.Source.ShownAsync(cancellationToken).ConfigureAwait(false);
+        return from finding in await source.ShownAsync(cancellationToken).ConfigureAwait(false)
+            where file.Findings.Any(selected => selected.Id == finding.Id)
+            where
+                file.Findings.Any(selected => Fault.HaveSameHolder(selected, finding))
+                || (key is null && !before.Any(old => old.Id == finding.Id && Fault.HaveSameHolder(old, finding)))
+            where
+                key is null or HolderWatch.Key
+                || !fix.ProposalsFor(source, finding, cancellationToken).Any(IsOtherCount)
+            select Fault.TryCreate(source, finding, cancellationToken)!;
+
+        bool IsOtherCount(FixProposal proposal) =>
+            !proposal.NeedsReview && proposal.Key != HolderWatch.Key && proposal.Key != key;
+    }
+
     /// <summary>Also fixes the findings of the same rules that those fixes reveal in the selected files.</summary>
-    public async Task<Solution> FixRepeatedlyAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
+    private async Task<Solution> FixRepeatedlyAsync(Solution solution, IReadOnlyList<SelectedFindings> selection)
     {
         var rules = new HashSet<string>(selection.SelectMany(file => file.Findings).Select(finding => finding.Id));
 

@@ -59,7 +59,7 @@ public abstract class MemTraceFix : CodeFixProvider
             .Concat(Acceptance.Proposals(fault))
             .Where(proposal => proposal.EditsOnlyAttributes || !onlyAttributes)
             .Select(proposal => proposal with { Edits = Distinct(proposal.Edits).Where(edit => edit.IsPossible && !purity.DropsEffect(edit)) })
-            .Where(static proposal => proposal.Edits.Any());
+            .Where(static proposal => proposal.Key == HolderWatch.Key || proposal.Edits.Any());
     }
 
     /// <summary>Whether the light bulb offers nothing before the action with that key.</summary>
@@ -100,15 +100,15 @@ public abstract class MemTraceFix : CodeFixProvider
         foreach (var proposal in ProposalsFor(document, finding, context.CancellationToken))
         {
             // Two ways may lead to the same text; one of them is enough to choose from.
-            var best = proposal.Edits.First();
-            var changes = best.Changes;
+            var best = proposal.Edits.FirstOrDefault();
+            var changes = best?.Changes ?? [];
             if (offered.Exists(other => other.SequenceEqual(changes)))
                 continue;
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
             var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
-            var title = best.OutlivesDispose ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
-            if (best.HasUnreadCounter)
+            var title = best is { OutlivesDispose: true } ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
+            if (best is { HasUnreadCounter: true })
                 title += ", which nothing reads yet";
             if (await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false) is not { } action)
                 continue;
@@ -140,6 +140,13 @@ public abstract class MemTraceFix : CodeFixProvider
             return (Ownership.Apply(document.Document.Project.Solution, [Fault.TryCreate(document, diagnostic, cancellationToken)!]), null);
         if (key == Acceptance.Key)
             return (Acceptance.Apply(Fault.TryCreate(document, diagnostic, cancellationToken)!), null);
+
+        if (key == HolderWatch.Key)
+        {
+            var (before, watches) = (document.Document.Project.Solution, new FallbackWatches(new(cancellationToken), cancellationToken));
+            var watched = await watches.ApplyAsync(before, [Fault.TryCreate(document, diagnostic, cancellationToken)!]).ConfigureAwait(false);
+            return (watched, watched == before ? "the field cannot be watched." : null);
+        }
 
         var fixer = new DocumentFixer(
             (source, finding) => ProposalsFor(source, finding, cancellationToken).Where(proposal => proposal.Key == key), mayEditOtherFiles: true, cancellationToken);

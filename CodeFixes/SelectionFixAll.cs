@@ -16,11 +16,7 @@ internal sealed class SelectionFixAll(MemTraceFix fix) : FixAllProvider
             ? null
             : FixProposal.KeyWithoutTrace(fixAllContext.CodeActionEquivalenceKey!);
         var run = new FixAllRun(fix, key, fixAllContext.CancellationToken);
-        var solution = await (
-            key is null
-                ? run.FixRepeatedlyAsync(fixAllContext.Solution, selection)
-                : run.FixAsync(fixAllContext.Solution, selection)
-        ).ConfigureAwait(false);
+        var solution = await run.FixOrWatchAsync(fixAllContext.Solution, selection).ConfigureAwait(false);
         return solution == fixAllContext.Solution
             ? null
             : CodeAction.Create(

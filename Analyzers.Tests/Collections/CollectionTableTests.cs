@@ -87,6 +87,7 @@ public sealed class CollectionTableTests
             OperationProgram.Library,
         ]);
         workspace.Reference(NewerLibrary());
+        workspace.ForbidWatches();
 
         Assert.False(await workspace.FormatAsync("MT1010"));
     }

@@ -133,6 +133,9 @@ internal sealed class FixWorkspace
     public void Configure(string rule, string severity) => _solution = _solution.AddAnalyzerConfigDocument(
         DocumentId.CreateNewId(ProjectId), ".editorconfig", SourceText.From($"[*.cs]\ndotnet_diagnostic.{rule}.severity = {severity}\n"), filePath: "/.editorconfig");
 
+    /// <summary>Leaves only the exact fixes, because a project for Native AOT gets no watch.</summary>
+    public void ForbidWatches() => Set("PublishAot", "true");
+
     public void Reference(MetadataReference library) => _solution = _solution.AddMetadataReference(ProjectId, library);
 
     /// <summary>Sets an MSBuild property.</summary>

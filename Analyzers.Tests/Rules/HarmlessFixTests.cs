@@ -61,6 +61,7 @@ public sealed class HarmlessFixTests
     {
         FixCase item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
         FixWorkspace workspace = await FixWorkspace.CreateAsync([.. item.Sources, Library]);
+        workspace.ForbidWatches();
         Assert.Contains(await workspace.FindingsAsync(), finding => finding.Id == "MT1010");
 
         await workspace.FormatAllAsync();

@@ -76,12 +76,10 @@ public sealed class MT1010Tests
         FixCase item = Assert.Single(FixCaseFile.Read(named.Rule), item => item.Name == named.Name);
         FixWorkspace workspace = await FixWorkspace.CreateAsync([.. item.Sources, Library]);
         OwnCacheRun before = await OwnCacheRun.OfAsync(workspace);
+
         await workspace.FormatAllAsync();
-        Assert.Equal(item.Sources[0], await workspace.TextAsync());
 
-        var actions = await workspace.ActionsAsync((await workspace.FindingsAsync())[0]);
-        await workspace.ApplyAsync(Assert.Single(actions, action => action.EquivalenceKey == HolderWatch.Key));
-
+        Assert.Contains(".Watch", await workspace.TextAsync());
         Assert.Empty(await workspace.FindingsAsync());
         string isolated = (await workspace.TextAsync()).Replace("MemoryTrace.Default", "Roots.Default");
         OwnCacheRun after = await OwnCacheRun.OfAsync(await FixWorkspace.CreateAsync([isolated, Library]));
@@ -121,6 +119,7 @@ public sealed class MT1010Tests
 
         Assert.DoesNotContain(await workspace.ActionsAsync(finding), action => action.EquivalenceKey == FieldFix.Key);
         Assert.Contains("is still used by a task", (await FixRefusals.OfAsync(workspace, "MT1010"))[0]);
+        workspace.ForbidWatches();
         Assert.False(await workspace.FormatAsync("MT1010", one => one.Location == finding.Location));
     }
 
@@ -271,6 +270,7 @@ public sealed class MT1010Tests
             """,
             Library,
         ]);
+        workspace.ForbidWatches();
 
         Assert.False(await workspace.FormatAsync("MT1010"));
         Assert.False(await workspace.ApplyAllAsync("MT1010", key, FixAllScope.Document));

@@ -42,6 +42,7 @@ public sealed class OwnCacheFixTests
     public async Task NoSafeEdit_ChangesNothing(FixCase named)
     {
         FixWorkspace workspace = await OpenAsync(named);
+        workspace.ForbidWatches();
         string before = await workspace.TextAsync();
 
         await workspace.FormatAllAsync();

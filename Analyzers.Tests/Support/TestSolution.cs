@@ -132,6 +132,14 @@ internal sealed class TestSolution : IDisposable
             filePath: Path.Combine(Folder, project + ".globalconfig")
         );
 
+    public void Annotate(string project, string line) =>
+        Solution = Solution.AddAdditionalDocument(
+            DocumentId.CreateNewId(DocumentOf(project).Project.Id),
+            "MemTrace.Annotations.txt",
+            line,
+            filePath: Path.Combine(Folder, project, "MemTrace.Annotations.txt")
+        );
+
     public void Dispose()
     {
         _workspace.Dispose();

@@ -33,7 +33,7 @@ public sealed class CheckScopeTests
         var project = WithRuntime(source, lines);
         var copies = (await TargetResult.CheckAsync(project)).Copies;
 
-        Assert.Equal(expected, CheckScope.Of([project], copies, new SolutionHolders([project]).Count).Summary);
+        Assert.Equal(expected, CheckScope.Of([project], copies, new([project])).Summary);
     }
 
     [Fact]
@@ -42,7 +42,10 @@ public sealed class CheckScopeTests
         var project = WithRuntime(CheckedSetups.Window);
         project = project with { Options = new AddedSettings(checksPools: true, []).AddTo(project.Options) };
 
-        Assert.EndsWith("nothing was checked except pooled buffers.", CheckScope.Of([project], [], 0).Summary);
+        Assert.EndsWith(
+            "nothing was checked except pooled buffers.",
+            CheckScope.Of([project], [], new([project])).Summary
+        );
     }
 
     [Fact]

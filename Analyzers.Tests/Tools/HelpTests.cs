@@ -48,8 +48,8 @@ public sealed class HelpTests
     }
 
     [Fact]
-    public async Task Watch_is_described_by_the_call_that_it_adds() =>
-        Assert.Matches("(?s)--watch .*MemoryTrace.Watch.*--measured <", await RunAsync("fix", "--help"));
+    public async Task Watch_is_described_by_what_it_adds() =>
+        Assert.Matches("(?s)--watch .*annotated cache.*--measured <", await RunAsync("fix", "--help"));
 
     /// <summary>The entries of a section, without the lines on which a narrow terminal continues them.</summary>
     private static string[] Section(string help, string title)

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Rules;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Fixing;
 using MemTrace.Tool.Measuring.Reports;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;

@@ -223,9 +223,11 @@ public sealed partial class SolutionFixTests
         Assert.Equal(isLacking, result.Totals[^1].StartsWith(Warning, StringComparison.Ordinal));
     }
 
+    /// <summary>Without <paramref name="watches"/>, the project is for Native AOT, so that it gets only exact fixes.</summary>
     private Task<FixResult> FixWithRuntimeAsync(string source, bool watches = false)
     {
         _solution.Add("App", source + "\n" + s_growingCache);
+        _solution.Configure("App", $"build_property.PublishAot = {!watches}");
         var project = _solution.DocumentOf("App").Project;
         _solution.Solution = project.WithMetadataReferences(TestCompilation.OnAllLibraries.References).Solution;
         return FixAsync(watches: watches);

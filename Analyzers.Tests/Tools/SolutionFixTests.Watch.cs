@@ -45,6 +45,79 @@ public sealed partial class SolutionFixTests
     }
 
     [Fact]
+    public async Task CacheInAProjectThatIsOnlyReferenced_IsCountedAsChecked()
+    {
+        _solution.Add("Storage", Cache.Replace("[MemTrace.LendsMemory]", ""));
+        _solution.Annotate("Storage", "LendsMemory ; Cache.Get");
+        _solution.Add("App", s_openOutbox + Sender, "Storage");
+
+        var report = ReportOf(await FixAsync(notSelected: "Storage"));
+
+        Assert.Contains("MT1010", report);
+        Assert.EndsWith("Checked 1 cache and 1 holder.\n", report);
+        Assert.DoesNotContain("annotated", report);
+    }
+
+    [Fact]
+    public async Task StoreIntoASlotOfAnArray_IsNoAdditionToAnElement()
+    {
+        var result = await FixWithRuntimeAsync(
+            "class C { byte[][] _slots = []; public void Grow() => _slots = new byte[99][]; public void Add(Cache cache, int at) => _slots[at] = cache.Get(0).ToArray(); }"
+        );
+
+        Assert.Contains("cannot write an update for '_slots[at] = ", Assert.Single(result.Left).Reason);
+    }
+
+    [Fact]
+    public async Task CountInAnExtensionBlock_IsNamedForItsClass()
+    {
+        var result = await FixWithRuntimeAsync(
+            """
+            static class Sending
+            {
+                extension(Cache cache)
+                {
+                    public async System.Threading.Tasks.Task SendAsync(System.IO.Stream peer, MemTrace.MemoryTrace trace)
+                    {
+                        var copy = cache.Get(0).ToArray();
+                        await peer.WriteAsync(copy);
+                    }
+                }
+            }
+            """
+        );
+
+        Assert.Equal(["Counted in 'trace': Sending"], result.Totals);
+    }
+
+    [Fact]
+    public async Task BufferThatGathersAWholeLog_GetsNoCountOfItsLastWrite()
+    {
+        var result = await FixWithRuntimeAsync(
+            """
+            class Backup(MemTrace.EntryCache log, MemTrace.MemoryTrace trace)
+            {
+                public async System.Threading.Tasks.Task ShipAsync(System.IO.Stream archive)
+                {
+                    using var staged = new System.IO.MemoryStream();
+                    for (long next = 1; next <= log.LastIndex; next++)
+                    {
+                        using var page = log.CopyRange(next, next + 1);
+                        trace.Report(page);
+                        foreach (var entry in page)
+                            staged.Write(entry.Data.Span);
+                        await System.Threading.Tasks.Task.Delay(10);
+                    }
+                    await archive.WriteAsync(staged.ToArray());
+                }
+            }
+            """
+        );
+
+        Assert.Contains(result.Left, left => left.Warning.Rule.Id == "MT1010");
+    }
+
+    [Fact]
     public async Task Watch_LeavesAFieldToItsExactFix()
     {
         _solution.AddThreeProjects();
@@ -122,19 +195,19 @@ public sealed partial class SolutionFixTests
     }
 
     [Fact]
-    public async Task OfferOfAWatch_HasItsOwnLine()
+    public async Task FieldWithoutExactFix_IsWatchedWithNoOption_AndItsUncountedCacheIsLeftAlone()
     {
         _solution.AddThreeProjects(s_openOutbox);
-        AddRuntime("Queues");
+        AddRuntime("Queues", "App");
 
-        Assert.Contains(
-            "Make it private.\n  'memtrace fix --watch' would add a call of MemoryTrace.Watch, which measures the field at run time.\n",
-            ReportOf(await FixAsync())
-        );
+        var result = await FixAsync();
+
+        Assert.Empty(result.Left);
+        Assert.Contains("Watch(this, static self => self._items);", $"{Assert.Single(result.Files).After}");
     }
 
     [Fact]
-    public async Task MissingRuntime_IsNamed_WithTheNumberOfWarningsThatItFixes()
+    public async Task MissingRuntime_IsNamed_AtEachWarningThatItWouldFix()
     {
         _solution.AddThreeProjects(
             s_openOutbox.Replace(
@@ -143,13 +216,12 @@ public sealed partial class SolutionFixTests
             )
         );
 
-        Assert.Matches(
-            "2 warnings before, 2 left.\n.* would fix 1 warning after: memtrace init --install\n",
-            ReportOf(await FixAsync(watches: true))
+        Assert.Contains(
+            "Make it private.\n  The field cannot be watched, because its project lacks the runtime. Run this command again after: memtrace init --install\n",
+            ReportOf(await FixAsync())
         );
 
         AddRuntime("Queues");
-        Assert.True(await FixAsync() is { Files: [], Notes: ["'memtrace fix --watch' would fix 1 warning."] });
         var result = await FixAsync(watches: true);
         Assert.Contains("a watch does not look into unfinished tasks, delegates", Assert.Single(result.Left).Reason);
         Assert.Matches("'Cache._entries' cannot be watched, .*memtrace init --install", Assert.Single(result.Notes));

@@ -370,7 +370,7 @@ public sealed partial class SolutionFixTests : IDisposable
         var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: collections);
         var fix = new SolutionFix(settings, new(TextWriter.Null, TextWriter.Null))
         {
-            Watches = watches,
+            AddsCaches = watches,
             IncludesBaseline = includesBaseline,
             Measurements = measurements ?? [],
         };

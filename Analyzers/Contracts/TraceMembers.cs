@@ -6,6 +6,7 @@ namespace MemTrace.Analyzers.Contracts;
 internal static class TraceMembers
 {
     public const string Type = "MemoryTrace";
+    public const string Add = "Add";
     public const string Watch = "Watch";
     public const string Gauge = "Gauge";
 

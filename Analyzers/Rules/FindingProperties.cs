@@ -63,8 +63,8 @@ internal static class FindingProperties
     /// <summary>Present if a counter is undecided because it measures no collection and gets no copy.</summary>
     public const string IdleCounter = "idleCounter";
 
-    /// <summary>Present if a watch of the holder would miss some of its bytes.</summary>
-    public const string HiddenFromWatch = "hiddenFromWatch";
+    /// <summary>Present if the objects of the holder's class are the elements of a holder. It is the name of that one.</summary>
+    public const string OuterHolder = "outerHolder";
 
     /// <summary>Present if another store into the holder is counted.</summary>
     public const string HasCountedStore = "hasCountedStore";

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Borrows;
@@ -48,7 +49,7 @@ internal static class HolderFix
         // A listed collection has no chain. The fix counts all insertions, whichever it starts at.
         var atStore = insertions.Find(change => store?.Span.OverlapsWith(change.Node.Span) == true);
         var insertion = atStore ?? insertions.FirstOrDefault();
-        if (insertion is null)
+        if (insertion is null || (atStore is null && IsSlotOf(fault, holder, store)))
             return Refused(fault, WhyNoInsertion(holder, store));
 
         // A store such as '_lists[key].Add(copy)' grows an element after its insertion, where it would be measured.
@@ -66,6 +67,11 @@ internal static class HolderFix
                 PlainSizes.CanChange(first.Terms[0].Type) ? proposal with { NeedsReview = true } : proposal
             );
     }
+
+    /// <summary><c>_slots[i] = copy</c>, for an array.</summary>
+    private static bool IsSlotOf(Fault fault, ISymbol array, SyntaxNode? store) =>
+        store?.FirstAncestorOrSelf<AssignmentExpressionSyntax>() is { Left: ElementAccessExpressionSyntax slot }
+        && SymbolFacts.Same(fault.SymbolOf(slot.Expression), array);
 
     private static string WhyNoInsertion(ISymbol holder, SyntaxNode? store) =>
         store?.FirstAncestorOrSelf<ExpressionSyntax>(code =>

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace MemTrace.Analyzers.Common;
@@ -14,6 +15,10 @@ internal static class CollectionArguments
                 .FirstOrDefault(argument => argument.Parameter is { } parameter && IsSequence(parameter.Type))
                 ?.Value
             : null;
+
+    /// <summary>Whether it lists any elements. The compiler takes <c>with(…)</c> for one too.</summary>
+    public static bool HasElements(CollectionExpressionSyntax collection) =>
+        collection.Elements.Any(element => element is ExpressionElementSyntax or SpreadElementSyntax);
 
     private static bool IsSequence(ITypeSymbol type) =>
         type.SelfAndBases().Any(part => part.SpecialType == SpecialType.System_Collections_IEnumerable);

@@ -17,11 +17,13 @@ internal static class MemberWords
         IMethodSymbol { AssociatedSymbol: { } property } => Of(property),
         IMethodSymbol { MethodKind: MethodKind.UserDefinedOperator } @operator => In(member, "operator " + SyntaxFacts.GetText(SyntaxFacts.GetOperatorKind(@operator.Name))),
         IMethodSymbol { MethodKind: MethodKind.Conversion } conversion => In(member, "operator " + conversion.ReturnType.Name),
-        IPropertySymbol { IsIndexer: true, ContainingType: { Name: "", ContainingType: { } home } } => home.Name + "[]",
-        IPropertySymbol { IsIndexer: true } indexer => indexer.ContainingType.Name + "[]",
+        IPropertySymbol { IsIndexer: true } => ClassOf(member) + "[]",
         // An explicit implementation is named after its interface's member, with all its namespaces.
         _ => In(member, member.Name.Substring(member.Name.LastIndexOf('.') + 1)),
     };
 
-    private static string In(ISymbol member, string name) => member.ContainingType is { Name.Length: > 0 } type ? type.Name + "." + name : name;
+    /// <summary>The class of a member. An <c>extension</c> block has no name, so its members have that of the class around it.</summary>
+    public static string ClassOf(ISymbol member) => member.ContainingType is { Name: "" } block ? ClassOf(block) : member.ContainingType?.Name ?? "";
+
+    private static string In(ISymbol member, string name) => ClassOf(member) is { Length: > 0 } type ? type + "." + name : name;
 }

@@ -35,6 +35,7 @@ internal sealed class HolderRelocation(FileEdits edits, SymbolMap symbols)
             {
                 Evidence = store.Verdict.Evidence is { } evidence ? Move(evidence) : null,
                 Counter = store.Verdict.Counter is { } counter ? Move(ContractReader.DefinitionOf(counter)) : null,
+                OuterHolder = store.Verdict.OuterHolder is { } outer ? Move(outer) : null,
             },
             Source = Move(store.Source),
             Steps = [.. store.Steps.Select(step => step with { Syntax = Move(step.Syntax) })],

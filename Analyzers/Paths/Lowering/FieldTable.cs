@@ -207,10 +207,8 @@ internal sealed class FieldTable(LoweringContext context)
     {
         var initializer = InitializerOf(member);
         var isWrittenOut =
-            initializer
-            is LiteralExpressionSyntax
-                or CollectionExpressionSyntax { Elements.Count: > 0 }
-                or InitializerExpressionSyntax;
+            initializer is LiteralExpressionSyntax or InitializerExpressionSyntax
+            || (initializer is CollectionExpressionSyntax list && CollectionArguments.HasElements(list));
         var isSharedValue =
             member.IsStatic && (member.IsLibrary() || (initializer is not null && TypeShapes.ElementOf(type) is null));
         return member is not IPropertySymbol { SetMethod: not null } && (isWrittenOut || isSharedValue);

@@ -232,6 +232,8 @@ internal static class CollectionChanges
     private static ISymbol? FieldOf(Fault fault, ExpressionSyntax receiver) =>
         receiver switch
         {
+            PostfixUnaryExpressionSyntax { OperatorToken.Text: "!" } forgiven => FieldOf(fault, forgiven.Operand),
+            ParenthesizedExpressionSyntax outer => FieldOf(fault, outer.Expression),
             MemberAccessExpressionSyntax view when IsView(fault.Source.Model, view) => FieldOf(fault, view.Expression),
             IdentifierNameSyntax
             or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }

@@ -101,6 +101,10 @@ internal static class StoreUses
     public static bool OnlyReads(SemanticModel model, ExpressionSyntax use) =>
         use.Parent switch
         {
+            PostfixUnaryExpressionSyntax { OperatorToken.Text: "!" } or ParenthesizedExpressionSyntax => OnlyReads(
+                model,
+                (ExpressionSyntax)use.Parent
+            ),
             MemberAccessExpressionSyntax view when CollectionChanges.IsView(model, view) => OnlyReads(model, view),
             MemberAccessExpressionSyntax access => model.GetSymbolInfo(access).Symbol is { } member
                 && (

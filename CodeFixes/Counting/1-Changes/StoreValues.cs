@@ -29,16 +29,16 @@ internal static class StoreValues
     public static bool IsNewAndEmpty(Fault fault, ExpressionSyntax value) =>
         value switch
         {
-            CollectionExpressionSyntax list => list.Elements.Count == 0,
+            CollectionExpressionSyntax list => !CollectionArguments.HasElements(list)
+                && list.Elements.SelectMany(with => with.ChildNodes())
+                    .OfType<ArgumentListSyntax>()
+                    .All(arguments => HasNoElements(fault, arguments)),
             LiteralExpressionSyntax literal => !literal.IsKind(SyntaxKind.StringLiteralExpression)
                 || literal.Token.ValueText.Length == 0,
             BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList: { } list } creation => ActsAsDeclared(
                 fault,
                 creation
-            )
-                && list.Arguments.All(argument =>
-                    fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
-                ),
+            ) && HasNoElements(fault, list),
             _ => fault.SymbolOf(value) is { } member
                 && member.IsLibrary()
                 && (member.Name == "Empty" || (member.ContainingType.Name == "Channel" && !MayDrop(fault, value))),
@@ -52,6 +52,12 @@ internal static class StoreValues
             .Select(attribute => attribute.AttributeClass)
             .FirstOrDefault(type => type is not null && !OnlyInformsTools(type))
             ?.Name.Replace(nameof(Attribute), "");
+
+    /// <summary>The arguments of <c>new(…)</c> or <c>[with(…)]</c> are only a capacity, a comparer or the like.</summary>
+    private static bool HasNoElements(Fault fault, ArgumentListSyntax list) =>
+        list.Arguments.All(argument =>
+            fault.TypeOf(argument.Expression) is { } type && TypeShapes.SequenceElement(type) is null
+        );
 
     private static bool OnlyInformsTools(INamedTypeSymbol attribute) =>
         attribute.ContainingNamespace.ToDisplayString()

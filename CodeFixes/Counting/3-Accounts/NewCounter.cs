@@ -81,6 +81,8 @@ internal sealed class NewCounter
         if (!_holder.IsStatic && _fault.Source.Unconstructed.CauseFor(_holder.ContainingType) is { } cause)
             edit.Flaw ??=
                 $"'{_holder.ContainingType.Name}' {cause}, and a new field would be copied or stored with it. Count the bytes by hand.";
+        if (_gauge is not null)
+            edit.Flaw ??= FieldObstacles.OfRegistration(_fault);
         (edit.NewCounter, edit.HasUnreadCounter) = (Account.Target, _gauge is null);
 
         // A serializer would write a public property, and ignores a method.

@@ -59,6 +59,12 @@ internal static class FieldObstacles
     public static string? OfFirstCount(Fault fault, ISymbol field) =>
         HasCountedStore(fault) ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
 
+    /// <summary>Why the class of a holder gets no watch and no gauge, or null. Each of its objects would pay for one.</summary>
+    public static string? OfRegistration(Fault fault) =>
+        fault.Property(FindingProperties.OuterHolder) is { } outer
+            ? $"the objects of its class are the elements of '{outer}', and each would get a registration. Watch the field that has them all."
+            : null;
+
     /// <summary>Why a watch of a field would count some bytes again, or null.</summary>
     public static string? OfWatch(Fault fault, ISymbol field) =>
         IsPartlyCounted(fault, field) ? CountedTwice : OfFirstCount(fault, field);

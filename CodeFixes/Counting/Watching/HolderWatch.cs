@@ -1,43 +1,64 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes.Counting;
 
-/// <summary>The fix "Watch this field". It gives a sample and no exact count, so Fix All never chooses it.</summary>
+/// <summary>The fix "Watch this field". It gives a sample and no exact count, so it is the last choice. <see cref="FallbackWatches"/> applies it.</summary>
 internal static class HolderWatch
 {
     public const string Key = "MemTrace.Holder.Watch";
 
+    /// <summary>It has no edits, because it may change the files of other projects too.</summary>
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
-        if (
-            EditFor(fault) is { Flaw: null } edit
-            && TraceMembers.TypeIn(edit.At(DeclarationOf(fault)!).Source.Model.Compilation) is not null
-        )
-            yield return new("Watch this field", Key, [edit]) { NeedsReview = true };
+        if (fault is not { KindOfHolder: HolderKind.Field, Holder.DeclaringSyntaxReferences: [var field, ..] })
+            yield break;
+        var title =
+            fault.Property(FindingProperties.OuterHolder) is { } outer ? $"Watch '{outer}', which has these objects"
+            : OutlivesDispose() ? "Watch this field, also after 'Dispose'"
+            : "Watch this field";
+        yield return new(title, Key, Edits: []);
+
+        bool OutlivesDispose() =>
+            fault.Source.Beside(field.SyntaxTree) is not null
+            && WatchEdit.Of(fault.Source, field.GetSyntax(fault.CancellationToken), kind: null).OutlivesDispose;
     }
 
-    /// <summary>The edit, also for a project that lacks the runtime. Null if the finding names no field that can be edited.</summary>
-    public static SourceEdit? EditFor(Fault fault)
+    /// <summary>The edit, also for a project that lacks the runtime. It has a flaw if the field cannot be watched.</summary>
+    /// <param name="source">The file that declares the field.</param>
+    /// <param name="declaration">The declaration.</param>
+    /// <param name="holder">The field as a holder of cached bytes, or null if it is none.</param>
+    public static SourceEdit EditFor(AnalyzedDocument source, SyntaxNode declaration, Holder? holder)
     {
-        if (DeclarationOf(fault) is not { } declaration || fault.Source.Beside(declaration.SyntaxTree) is not { } file)
-            return null;
-        var isHidden =
-            fault.Diagnostic.Id == Descriptors.MT1011UncountedCollection.Id
-                ? AccessSlot.TypeOf(fault.Holder) is { } collection && WalkStops.MayHide(collection)
-                : fault.Property(FindingProperties.HiddenFromWatch) is not null;
+        var field = source.Model.GetDeclaredSymbol(declaration)!;
+        if (field is not (IFieldSymbol or IPropertySymbol))
+            return WatchEdit.Of(source, declaration, kind: null);
+        var properties = holder is null
+            ? HolderDiagnostic.PropertiesOf(HolderKind.Field, field)
+            : HolderDiagnostic.PropertiesOf(holder, holder.Stores[0]);
+        var finding = Diagnostic.Create(Descriptors.MT1010UncountedHolder, field.Locations[0], properties);
+        var fault = Fault.TryCreate(source, finding, default)!;
+
+        // Without a flow, only the type shows what a watch would miss.
+        var isHidden = holder?.Stores.Any(store => store.Verdict.IsHiddenFromWatch)
+            ?? AccessSlot.TypeOf(field) is { } type && (WalkStops.MayHide(type) || HoldsOnlyCode(type));
         var obstacle = isHidden
             ? $"{WalkStops.Reason}. Count these bytes by hand."
-            : FieldObstacles.OfWatch(fault, fault.Holder!) ?? ObstacleIn(file.Document.Project);
+            : FieldObstacles.OfRegistration(fault)
+                ?? FieldObstacles.OfWatch(fault, field)
+                ?? ObstacleIn(source.Document.Project);
         return obstacle is null
-            ? WatchEdit.Of(fault.Source, declaration, kind: null)
-            : WatchEdit.Refuse(new(fault.Source), obstacle);
+            ? WatchEdit.Of(source, declaration, kind: null)
+            : WatchEdit.Refuse(new(source), obstacle);
     }
 
     /// <summary>Why no field of a project can be watched, or null.</summary>
@@ -50,8 +71,11 @@ internal static class HolderWatch
     public static string? SettingAgainstCode(Project project) =>
         BuildProperties.FixesOnlyAttributes(project.AnalyzerOptions) ? "MemTraceFixes allows only attributes." : null;
 
-    private static SyntaxNode? DeclarationOf(Fault fault) =>
-        fault.KindOfHolder == HolderKind.Field
-            ? fault.Holder?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(fault.CancellationToken)
-            : null;
+    /// <summary>It is a delegate or a task, or a collection whose values are.</summary>
+    private static bool HoldsOnlyCode(ITypeSymbol type) =>
+        Graphs
+            .Closure([type], outer => ValueShape.ArgumentsOf(outer).Reverse().Take(1))
+            .Exists(part =>
+                part.TypeKind == TypeKind.Delegate || part.ToDisplayString().TrimEnd('?') == typeof(Task).FullName
+            );
 }

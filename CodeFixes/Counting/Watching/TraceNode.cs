@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.CodeFixes.Contracts;
@@ -13,7 +14,7 @@ internal static class TraceNode
     private const int MaximumLineLength = 120;
 
     /// <summary>The call that gives the node of a field, or of the method whose calls hold the bytes.</summary>
-    public static string ChildFor(ISymbol member) => $".Child(\"{member.ContainingType.Name}.{member.Name}\")";
+    public static string ChildFor(ISymbol member) => $".Child(\"{MemberWords.ClassOf(member)}.{member.Name}\")";
 
     /// <summary>The trace to make that call on.</summary>
     /// <param name="inScope">The members and parameters that the new code may read, and that have their value by then.</param>

@@ -17,8 +17,8 @@ internal static class WatchEdit
     /// <summary>Returns an edit with a flaw if the field cannot be watched.</summary>
     /// <param name="source">Any file that sees the field.</param>
     /// <param name="declaration">The declaration of the field, in a file that can be edited.</param>
-    /// <param name="kind">A member of <c>WatchKind</c>. Null for a holder.</param>
-    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, string? kind)
+    /// <param name="kind">Null for a holder.</param>
+    public static SourceEdit Of(AnalyzedDocument source, SyntaxNode declaration, CacheWatch? kind)
     {
         var edit = new SourceEdit(source);
         var own = edit.At(declaration);
@@ -69,7 +69,7 @@ internal static class WatchEdit
         FieldValues values,
         string obstacle,
         SourceEdit edit,
-        string? kind
+        CacheWatch? kind
     ) =>
         values is { IsOnlyInitialized: true, AreNeverNull: true }
             ? WatchValues(field, values, edit, kind)
@@ -78,7 +78,7 @@ internal static class WatchEdit
                 $"{obstacle}, and '{field.Name}' does not keep one object from its initializer. Make it a read-only collection."
             );
 
-    private static SourceEdit WatchValues(ISymbol field, FieldValues values, SourceEdit edit, string? kind)
+    private static SourceEdit WatchValues(ISymbol field, FieldValues values, SourceEdit edit, CacheWatch? kind)
     {
         edit.OutlivesDispose = RegistrationEnd.IsDue(field);
         foreach (var value in values.All)
@@ -86,7 +86,7 @@ internal static class WatchEdit
         return edit;
     }
 
-    private static string KindArgument(ISymbol field, SourceEdit file, string? kind)
+    private static string KindArgument(ISymbol field, SourceEdit file, CacheWatch? kind)
     {
         var part = field.ContainingType.Locations.First(place => place.SourceTree == file.Source.Root.SyntaxTree);
         return kind is null ? "" : $", {TraceNode.NameOfType("WatchKind", file, part.SourceSpan.Start)}.{kind}";

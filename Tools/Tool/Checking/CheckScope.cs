@@ -28,8 +28,12 @@ internal sealed record CheckScope(
 
     /// <param name="targets">The checked projects, with each of their frameworks.</param>
     /// <param name="copies">The places that have got a verdict.</param>
-    /// <param name="holders">The number of holders.</param>
-    public static CheckScope Of(IReadOnlyList<LoadedProject> targets, IReadOnlyList<Copy> copies, int holders)
+    /// <param name="holders">The holders of all those projects.</param>
+    public static CheckScope Of(
+        IReadOnlyList<LoadedProject> targets,
+        IReadOnlyList<Copy> copies,
+        SolutionHolders holders
+    )
     {
         var checksPools = IsOn(BuildProperties.ChecksPools);
         (string Name, bool IsChecked)[] others =
@@ -40,9 +44,11 @@ internal sealed record CheckScope(
             ("reservations or owned objects", !checksPools && copies.Any(copy => !copy.IsCounter)),
         ];
         return new(
-            ProjectCaches.CountCaches(targets.SelectMany(ProjectCaches.AnnotatedSources)),
+            ProjectCaches.CountCaches(
+                targets.SelectMany(ProjectCaches.AnnotatedSources).Concat(holders.ReferencedLenders)
+            ),
             ProjectCaches.CountCaches(targets.SelectMany(ProjectCaches.LibrarySources)),
-            holders,
+            holders.Count,
             [.. others.Where(other => other.IsChecked).Select(other => other.Name)]
         );
 

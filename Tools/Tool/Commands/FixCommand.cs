@@ -15,7 +15,7 @@ internal sealed class FixCommand : Command, IHasHelp
     private readonly FlagOption _dryRun = new("--dry-run", "Print a unified diff, and change no file.");
     private readonly FlagOption _watch = new(
         "--watch",
-        "Where no exact count can be written, add a MemoryTrace.Watch call, so that your program measures the field as it runs. Also add each cache to the trace."
+        "Also add each annotated cache to the trace, with a gauge or a watch."
     );
     private readonly Option<string[]> _measured = new("--measured")
     {
@@ -29,7 +29,7 @@ internal sealed class FixCommand : Command, IHasHelp
     );
 
     public FixCommand(Terminal terminal)
-        : base("fix", "Applies the safe fix of each warning that 'check' shows, and lists those that are left.")
+        : base("fix", "Counts or watches what 'check' warns of, and lists the warnings that are left.")
     {
         _terminal = terminal;
         Array.ForEach<Option>(
@@ -65,7 +65,7 @@ internal sealed class FixCommand : Command, IHasHelp
         using var solution = await LoadedSolution.OpenAsync(_load.PathOf(parsed), _load.OptionsOf(parsed, _terminal));
         var result = await new SolutionFix(settings, _terminal)
         {
-            Watches = parsed.GetValue(_watch),
+            AddsCaches = parsed.GetValue(_watch),
             Measurements = measurements,
             IncludesBaseline = parsed.GetValue(_includeBaseline),
         }.RunAsync(solution.File.Folder, solution.Projects);

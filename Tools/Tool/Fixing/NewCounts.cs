@@ -50,7 +50,10 @@ internal static class NewCounts
         [
             .. from code in file.Root.DescendantNodes()
             where code is InvocationExpressionSyntax or AssignmentExpressionSyntax
-            let owner = code.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? document.Name
+            let owner = code.FirstAncestorOrSelf<TypeDeclarationSyntax>(type =>
+                type.Identifier.ValueText is not ""
+            )?.Identifier.ValueText
+                ?? document.Name
             let count = CountAt(file.Model.GetOperation(code), owner, file.Contracts)
             where count is not null
             select count,

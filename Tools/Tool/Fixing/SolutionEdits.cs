@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 

@@ -25,6 +25,10 @@ internal sealed class SampledStores(StoreChecks checks, PassedFields passed, IEn
             {
                 IsHiddenFromWatch = true,
             },
+            _ when isOpen => verdict with
+            {
+                OuterHolder = checks.Elements.OutermostAround(store.Arrival.Field!)?.Field,
+            },
             _ => verdict,
         };
     }

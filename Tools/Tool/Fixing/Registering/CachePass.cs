@@ -1,13 +1,14 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;
 
 /// <summary>Puts each annotated cache into the trace: with a gauge for its counter and a <c>CountedCache</c> watch, or else with a <c>Cache</c> watch.</summary>
 /// <param name="registrations">Writes the calls.</param>
-/// <param name="tried">The fields that were tried as holders. Their warnings say why they have no watch.</param>
-internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary<WatchedField, string> tried)
+/// <param name="tried">The fields that the fixes of warnings have watched, or say why they could not.</param>
+internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary<WatchedField, string?> tried)
 {
     public bool HasRun { get; private set; }
 
@@ -38,26 +39,22 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
         Dictionary<WatchedField, string> refused = [];
         solution = await registrations.GaugeAsync(solution, counters, (counter, reason) => refused[counter] = reason);
 
-        List<WatchedField> storage = [];
+        Dictionary<WatchedField, CacheWatch> storage = [];
         foreach (var cache in caches)
         {
             var kind = KindOfWatch(cache, cache.ToGauge is { } counter ? refused.GetValueOrDefault(counter) : null);
-            storage.AddRange(
-                cache
-                    .Unwatched.Select(WatchedField.Of)
-                    .Where(field => !tried.ContainsKey(field))
-                    .Select(field => field with { Kind = kind })
-            );
+            foreach (var field in cache.Unwatched.Select(WatchedField.Of).Where(field => !tried.ContainsKey(field)))
+                storage[field] = kind;
         }
 
-        Watched.UnionWith(storage.Select(AsHolder));
-        solution = await registrations.WatchAsync(solution, storage, (field, reason) =>
+        Watched.UnionWith(storage.Keys);
+        solution = await registrations.WatchCachesAsync(solution, storage, (field, reason) =>
         {
-            Watched.Remove(AsHolder(field));
-            if (wrapped.Exists(wrapper => WatchedField.Of(wrapper.Field) == AsHolder(field)))
+            Watched.Remove(field);
+            if (wrapped.Exists(wrapper => WatchedField.Of(wrapper.Field) == field))
                 return;
             var effect =
-                field.Kind == WatchKind.Cache
+                storage[field] == CacheWatch.Cache
                     ? "The trace lacks a cache."
                     : "The holders are also charged for bytes that are still cached.";
             Notes.Add($"{effect} '{field.Name}' cannot be watched, because {reason}");
@@ -68,22 +65,20 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
             select wrapper.Advice
         );
         return solution;
-
-        static WatchedField AsHolder(WatchedField field) => field with { Kind = WatchKind.Holder };
     }
 
     /// <summary>A <c>CountedCache</c> watch adds no bytes, so it needs a count that is in the trace, or that the user can put there.</summary>
-    private WatchKind KindOfWatch(CacheCount cache, string? whyNoGauge)
+    private CacheWatch KindOfWatch(CacheCount cache, string? whyNoGauge)
     {
         if (cache.Counter is null && !cache.IsInTrace)
-            return WatchKind.Cache;
+            return CacheWatch.Cache;
         if (whyNoGauge is not null)
         {
             if (cache.Unwatched is [])
                 Notes.Add(
                     $"The trace lacks a cache. '{MemberWords.Of(cache.Counter!)}' cannot get a gauge, because {whyNoGauge}"
                 );
-            return WatchKind.Cache;
+            return CacheWatch.Cache;
         }
 
         if (cache is { MayHaveGauge: true, Unwatched: not [] })
@@ -94,6 +89,6 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
             Notes.Add(
                 $"'{MemberWords.Of(cache.Storage)}' is counted by '{MemberWords.Of(cache.Counter!)}', so a watch adds none of its bytes. If that count is not in the trace yet, give it a Gauge."
             );
-        return WatchKind.CountedCache;
+        return CacheWatch.CountedCache;
     }
 }

@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;

@@ -1,7 +1,9 @@
 using System.Globalization;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring;
 using MemTrace.Tool.Measuring.Reports;
@@ -121,10 +123,9 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
         var holder = found.Holders.FirstOrDefault(one =>
             one.Kind == HolderKind.Field && SymbolFacts.Same(one.Symbol, field)
         );
-        return await registrations.ApplyAsync(
+        return await registrations.WatchHoldersAsync(
             solution,
-            [WatchedField.Of(field)],
-            (_, source, declaration) => MeasuredWatch.EditFor(source, declaration, holder),
+            new Dictionary<WatchedField, Holder?> { [WatchedField.Of(field)] = holder },
             (_, reason) => _tried[measured] = reason
         );
     }

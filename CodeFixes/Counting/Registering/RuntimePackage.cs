@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Fixing;
+namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>Whether a project has the package <c>MemTrace</c>, in each of its frameworks that has loaded.</summary>
 internal static class RuntimePackage
@@ -12,20 +12,23 @@ internal static class RuntimePackage
     private const int OldestFramework = 8;
 
     public static async Task<bool> IsInAsync(Project project) =>
-        (await FrameworksOfAsync(project)).All(code => TraceMembers.TypeIn(code) is not null);
+        (await FrameworksOfAsync(project).ConfigureAwait(false)).All(code => TraceMembers.TypeIn(code) is not null);
 
-    /// <summary>Why the package cannot be added, or null.</summary>
-    public static async Task<string?> ObstacleAsync(Project project) =>
-        (await FrameworksOfAsync(project)).Any(code =>
+    /// <summary>Why a project cannot call the runtime, and what to do. Null if it can.</summary>
+    public static async Task<string?> WhyMissingAsync(Project project) =>
+        await IsInAsync(project).ConfigureAwait(false) ? null
+        : (await FrameworksOfAsync(project).ConfigureAwait(false)).Any(code =>
             code.ObjectType.ContainingAssembly.Identity.Version.Major < OldestFramework
         )
             ? $"the package MemTrace needs .NET {OldestFramework}, and {project.AssemblyName} has an older framework. Add a counter, and let the application read it."
-            : null;
+        : $"its project lacks the runtime. Run this command again after: {InstallCommand}";
 
     private static async Task<IEnumerable<Compilation>> FrameworksOfAsync(Project project)
     {
-        var targets = project.Solution.Projects.Where(target => target.FilePath == project.FilePath);
-        var compiled = await Task.WhenAll(targets.Select(target => target.GetCompilationAsync()));
+        var targets = project.Solution.Projects.Where(target =>
+            target == project || (target.FilePath is not null && target.FilePath == project.FilePath)
+        );
+        var compiled = await Task.WhenAll(targets.Select(target => target.GetCompilationAsync())).ConfigureAwait(false);
         return compiled.OfType<Compilation>().Where(code => code.ObjectType.TypeKind != TypeKind.Error);
     }
 }

@@ -3,12 +3,11 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
-namespace MemTrace.Tool.Fixing.Registering;
+namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>Finds the numbers that a trace gets already: those that the arguments of its gauges and additions read.</summary>
 internal sealed class TraceInputs(FlowGraph graph)
@@ -35,7 +34,7 @@ internal sealed class TraceInputs(FlowGraph graph)
     private IEnumerable<FlowCall> Calls() =>
         from project in graph.Projects.Projects
         from method in TraceMembers.TypeIn(project.Compilation)?.GetMembers().OfType<IMethodSymbol>() ?? []
-        where TraceMembers.IsGauge(method) || method.Name == nameof(MemoryTrace.Add)
+        where TraceMembers.IsGauge(method) || method.Name == TraceMembers.Add
         from call in graph.CallsOf(method)
         where !call.Caller.Project.IsTest
         select call;
@@ -95,7 +94,7 @@ internal sealed class TraceInputs(FlowGraph graph)
         return from name in code.DescendantNodesAndSelf().OfType<SimpleNameSyntax>()
             let symbol = model.GetSymbolInfo(name).Symbol
             where NumericTypes.IsNumeric(TypeOf(symbol))
-            select PlaceSymbols.AsWritten(symbol);
+            select AccessSlot.AsWritten(symbol);
     }
 
     private static ITypeSymbol? TypeOf(ISymbol? symbol) =>

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Fixing.Registering;
+namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>The analysis takes a page as counted if it is unpinned later. No number has its bytes, so a trace still needs a watch.</summary>
 internal sealed class Pins(FlowGraph graph)

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Collections;
@@ -5,10 +6,9 @@ using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Fixing.Registering;
+namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>Says for the storage of each annotated cache what counts it, and whether a trace has its bytes.</summary>
 internal sealed class CacheCounts
@@ -19,6 +19,7 @@ internal sealed class CacheCounts
     private readonly FieldWatches _watches;
     private readonly TraceInputs _traceInputs;
     private readonly Pins _pins;
+    private List<CacheCount>? _all;
 
     public CacheCounts(FlowGraph graph)
     {
@@ -27,10 +28,12 @@ internal sealed class CacheCounts
         _counts = new(graph, [.. _storage.SelectMany(FieldsBeside).Union(_storage)], new(graph, stores: []));
     }
 
+    private Caches Caches => field ??= CacheStorage.DeclaredIn(_graph);
+
     /// <summary>The annotated caches whose entries are in no field of the solution, and that forward no other cache.</summary>
     public IEnumerable<ISymbol> WithoutStorage()
     {
-        var bodies = CacheStorage.DeclaredIn(_graph).Bodies;
+        var bodies = Caches.Bodies;
         return Sources
             .In(_graph)
             .Where(source => source.Lends && _graph.Shapes.ProjectOf(source.Member) is { IsTest: false })
@@ -42,11 +45,35 @@ internal sealed class CacheCounts
     }
 
     public List<CacheCount> All() =>
-        [
+        _all ??= [
             .. _storage
                 .GroupBy(slot => slot.Field!.ContainingType, SymbolEqualityComparer.Default)
                 .Select(fields => Of([.. fields])),
         ];
+
+    /// <summary>The storage behind a lender whose bytes a trace may get by a count, and that no watch tells apart from those of a holder.</summary>
+    public IEnumerable<ISymbol> CountedWithoutWatch(ISymbol lender) =>
+        from cache in All()
+        where cache.IsInTrace || cache.MayHaveGauge || IsBudgetWithGauge(cache.Counter)
+        from storage in cache.Unwatched
+        where
+            Caches
+                .Storage[AccessSlot.Of(storage)]
+                .Any(body => LendersBehind(lender).Contains(body.Source.Member, SymbolEqualityComparer.Default))
+        select storage;
+
+    /// <summary>A lender, and those whose results it passes on.</summary>
+    private List<ISymbol> LendersBehind(ISymbol lender) =>
+        Graphs.Closure([lender], outer =>
+            from body in Caches.Bodies
+            where SymbolFacts.Same(body.Source.Member, outer)
+            from call in body.Forwarded
+            from inner in call.Method.OriginalDefinition.SelfAndOverridden()
+            select (ISymbol)inner
+        );
+
+    private bool IsBudgetWithGauge(ISymbol? counter) =>
+        counter is IMethodSymbol { ContainingType: var budget } && budget.GetMembers().Any(_traceInputs.Has);
 
     private CacheCount Of(List<AccessSlot> storage)
     {
@@ -82,7 +109,7 @@ internal sealed class CacheCounts
             from slot in storage
             from count in _counts.UpdatesOf(slot)
             where SymbolFacts.Same(count.Function.Symbol.ContainingType, slot.Field!.ContainingType)
-            select PlaceSymbols.AsWritten(count.Counter)
+            select AccessSlot.AsWritten(count.Counter)
         ).ToList();
         return counters.Find(_traceInputs.Has) ?? counters.Find(IsBudget);
 
@@ -90,9 +117,7 @@ internal sealed class CacheCounts
     }
 
     private ISymbol? CounterOf(AccessSlot field) =>
-        _counts.Of(field)?.Counter is { } counter && !_pins.IsUnpinning(counter)
-            ? PlaceSymbols.AsWritten(counter)
-            : null;
+        _counts.Of(field)?.Counter is { } counter && !_pins.IsUnpinning(counter) ? AccessSlot.AsWritten(counter) : null;
 
     /// <summary>The only counter of a class that measures none of its other fields. The analysis cannot tie every counter to its storage.</summary>
     private ISymbol? SpareCounterBeside(AccessSlot storage)
@@ -101,7 +126,7 @@ internal sealed class CacheCounts
         var inUse = FieldsBeside(storage).Select(CounterOf).OfType<ISymbol>();
         var counters = cache.GetMembers().Where(member => _graph.Shapes.ProjectOf(cache)!.ContractOf(member).Counts);
         return
-            counters.Select(PlaceSymbols.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only]
+            counters.Select(AccessSlot.AsWritten).Except(inUse, SymbolEqualityComparer.Default).ToList() is [var only]
             ? only
             : null;
     }
@@ -109,7 +134,7 @@ internal sealed class CacheCounts
     private static IEnumerable<AccessSlot> FieldsBeside(AccessSlot storage) =>
         from field in storage.Field!.ContainingType.GetMembers().OfType<IFieldSymbol>()
         where !field.Type.IsUnmanagedType
-        select AccessSlot.Of(PlaceSymbols.AsWritten(field));
+        select AccessSlot.Of(AccessSlot.AsWritten(field));
 
     private static bool IsOfRuntime(ISymbol counter) => KnownAssemblies.IsRuntime(counter.ContainingAssembly.Name);
 }
