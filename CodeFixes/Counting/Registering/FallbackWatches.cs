@@ -47,38 +47,50 @@ internal sealed class FallbackWatches(Registrations registrations, CancellationT
         // A cache that cannot be watched takes back the watches that need it, so each further try has fewer fields.
         while (targets.Count > 0)
         {
-            var fields = targets.GroupBy(one => one.Field).ToDictionary(same => same.Key, same => same.First().Holder);
-            foreach (var field in fields.Keys)
-                Tried[field] = null;
-            var edited = await registrations.WatchHoldersAsync(solution, fields, Refuse).ConfigureAwait(false);
-            targets.RemoveAll(target => Tried[target.Field] is not null);
-
-            var sharing = targets
-                .SelectMany(SharedStorageOf, (target, storage) => (target, storage))
-                .Where(shared => !Tried.TryGetValue(shared.storage, out var cause) || cause is not null)
-                .ToLookup(shared => shared.storage, shared => shared.target.Field);
-            var caches = sharing.ToDictionary(same => same.Key, _ => CacheWatch.CountedCache);
-            edited = await registrations.WatchCachesAsync(edited, caches, RefuseSharing).ConfigureAwait(false);
-            if (targets.RemoveAll(target => Tried[target.Field] is not null) == 0)
-            {
-                foreach (var storage in caches.Keys)
-                    Tried[storage] = null;
-                return edited;
-            }
-
-            void RefuseSharing(WatchedField storage, string cause)
-            {
-                foreach (var field in sharing[storage])
-                    Refuse(
-                        field,
-                        $"the bytes that it shares with '{storage.Name}' would count twice. That cache cannot be watched: {cause}"
-                    );
-            }
+            var edited = await WatchHoldersAsync(solution, targets).ConfigureAwait(false);
+            targets.RemoveAll(IsRefused);
+            if (await WatchSharedCachesAsync(edited, targets).ConfigureAwait(false) is { } complete)
+                return complete;
+            targets.RemoveAll(IsRefused);
         }
 
         return solution;
 
-        void Refuse(WatchedField field, string cause) => Tried[field] = cause;
+        bool IsRefused(Target target) => Tried[target.Field] is not null;
+    }
+
+    private Task<Solution> WatchHoldersAsync(Solution solution, List<Target> targets)
+    {
+        var fields = targets.GroupBy(one => one.Field).ToDictionary(same => same.Key, same => same.First().Holder);
+        foreach (var field in fields.Keys)
+            Tried[field] = null;
+        return registrations.WatchHoldersAsync(solution, fields, (field, cause) => Tried[field] = cause);
+    }
+
+    /// <summary>Null if one cannot be watched. The fields that share bytes with it are then refused.</summary>
+    private async Task<Solution?> WatchSharedCachesAsync(Solution solution, List<Target> targets)
+    {
+        var sharers = targets
+            .SelectMany(SharedStorageOf, (target, storage) => (target.Field, Storage: storage))
+            .Where(shared => !HasWatch(shared.Storage))
+            .ToLookup(shared => shared.Storage, shared => shared.Field);
+        var (caches, isComplete) = (sharers.ToDictionary(same => same.Key, _ => CacheWatch.CountedCache), true);
+        var edited = await registrations.WatchCachesAsync(solution, caches, Refuse).ConfigureAwait(false);
+        if (!isComplete)
+            return null;
+        foreach (var storage in caches.Keys)
+            Tried[storage] = null;
+        return edited;
+
+        bool HasWatch(WatchedField field) => Tried.TryGetValue(field, out var cause) && cause is null;
+
+        void Refuse(WatchedField storage, string cause)
+        {
+            isComplete = false;
+            foreach (var field in sharers[storage])
+                Tried[field] =
+                    $"the bytes that it shares with '{storage.Name}' would count twice. That cache cannot be watched: {cause}";
+        }
     }
 
     private async Task<Target?> TargetOfAsync(Fault warning)

@@ -19,6 +19,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
 
     private BytesUse Judge(AccessSlot collection)
     {
+        if (graph.UsesOf(collection, EdgeKind.Load).Select(RestorationBy).OfType<Edge>().FirstOrDefault() is { } undo)
+            return new(UseKind.Read, undo.Syntax);
+
         var takers = removals.Of(collection).Where(removal => !removal.Overwrites).Select(one => one.Function).ToList();
         var uses = graph
             .UsesOf(collection, EdgeKind.Load)
@@ -28,9 +31,6 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
                     : FirstUsesOf(read.To, MaxDepth, leavesFunction: true)
             )
             .ToList();
-        if (graph.UsesOf(collection, EdgeKind.Load).Select(RestorationBy).OfType<Edge>().FirstOrDefault() is { } undo)
-            return new(UseKind.Read, undo.Syntax);
-
         var worst = uses.OrderByDescending(use => use.Kind).FirstOrDefault() ?? new(UseKind.Unknown, null);
 
         // An array has no removal: its owner moves an index.
@@ -54,9 +54,9 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
 
         bool IsUnderOwnKey(Edge store) =>
             UseBy(store)?.Kind == UseKind.Kept
-            && ElementRemovals.SelectorsOf(read.Function.Code.OperationOf(store.Syntax)).FirstOrDefault() is { } key
-            && graph.Shapes.Of(key.Type!) is var shape
-            && !graph.Shapes.Has(shape, ShapeKind.Bytes)
+            && ElementRemovals.SelectorsOf(read.Function.Code.OperationOf(store.Syntax)).FirstOrDefault()
+                is { Type: { } type } key
+            && !graph.Shapes.Has(graph.Shapes.Of(type), ShapeKind.Bytes)
             && read.Function.Code.InputsOf(key).Exists(input => input.Syntax == read.Syntax);
     }
 

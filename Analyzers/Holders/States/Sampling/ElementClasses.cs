@@ -29,9 +29,6 @@ internal sealed class ElementClasses(
             .Distinct()
             .ToLookup(element => element.Class, element => element.Holder);
 
-    /// <summary>The holders that have the objects of a field's class, directly or through others. The nearest come first.</summary>
-    public List<AccessSlot> Around(AccessSlot field) => Graphs.Closure(HoldersOf(field), HoldersOf);
-
     /// <summary>The holder to watch in place of a field. It is the field itself if those objects only hold each other, and null if they are no elements.</summary>
     public AccessSlot? OutermostAround(AccessSlot field) =>
         Around(field) is [_, ..] holders ? holders.Find(holder => !HoldersOf(holder).Any()) ?? field : null;
@@ -44,6 +41,9 @@ internal sealed class ElementClasses(
                 .Where(holder => ClassOf(holder) != ClassOf(store.Arrival.Field!))
                 .Select(holder => watches.Of(holder)?.Call.Syntax)
                 .FirstOrDefault(watch => watch is not null);
+
+    /// <summary>The holders that have the objects of a field's class, directly or through others. The nearest come first.</summary>
+    private List<AccessSlot> Around(AccessSlot field) => Graphs.Closure(HoldersOf(field), HoldersOf);
 
     private IEnumerable<AccessSlot> HoldersOf(AccessSlot field) =>
         field.Field!.IsStatic
