@@ -132,6 +132,40 @@ public sealed class DefaultTraceTests : HostTest
     }
 
     [Fact]
+    public async Task RecountOnTheDefaultTrace_CallsNoFunctionOfAnotherHost()
+    {
+        await StartAsync();
+        using ServiceProvider otherTest = new ServiceCollection().AddMemTrace().BuildServiceProvider();
+        MemoryTrace other = otherTest.GetRequiredService<MemoryTrace>();
+        (Thread thread, int calls) = (Thread.CurrentThread, 0);
+        using IDisposable gauge = other.Gauge(this, _ => Thread.CurrentThread == thread ? ++calls : 0);
+        using IDisposable watch = other.Watch(this, _ => Thread.CurrentThread == thread ? ++calls : 0);
+
+        MemoryTrace.Default.Recount(App.Services);
+        Assert.Equal(0, calls);
+
+        MemoryTrace.Default.Recount(otherTest);
+        Assert.Equal(2, calls);
+    }
+
+    [Fact]
+    public async Task AddAndAWatchOfOneFieldOnTheDefaultTrace_CountOnceInTheHost()
+    {
+        await StartAsync();
+        MemoryTrace node = MemoryTrace.Default.Child("Outbox._queue");
+        List<byte[]> queue = [new byte[1_000_000]];
+        using IDisposable watch = node.Watch(queue, list => list);
+        node.Add(1_000_000);
+
+        Root.Measure();
+        long total = Root.TotalBytes;
+        node.Subtract(1_000_000);
+
+        Assert.InRange(total, 1_000_000, 1_001_000);
+        GC.KeepAlive(queue);
+    }
+
+    [Fact, OwnProcess]
     public async Task GrowthOnTheDefaultTrace_FindsALostReleaseOfItsOwnHost_AndOfNoOther()
     {
         Builder.Services.AddTracedMemoryCache();
@@ -144,6 +178,7 @@ public sealed class DefaultTraceTests : HostTest
         MemoryGrowth other = MemoryTrace.Default.MeasureGrowth(Work, new object());
         MemoryGrowth filling = MemoryTrace.Default.MeasureGrowth(
             () => cache.Set(new object(), new byte[9000]),
+            128,
             App.Services
         );
 

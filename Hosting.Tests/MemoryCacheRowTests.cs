@@ -7,7 +7,7 @@ namespace MemTrace.Hosting.Tests;
 public sealed class MemoryCacheRowTests : HostTest
 {
     /// <summary>A single recount names a service from 1 MB on, which only the larger values reach.</summary>
-    [Theory]
+    [Theory, OwnProcess]
     [InlineData(200)]
     [InlineData(10_000)]
     public async Task LeakInAServiceOfTheFramework_IsNamed(int bytes)
@@ -16,7 +16,7 @@ public sealed class MemoryCacheRowTests : HostTest
         await StartAsync();
         IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
 
-        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[bytes]), App.Services);
+        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[bytes]), 128, App.Services);
 
         Assert.Matches(
             @"^MemoryCache grows by [\d,]+ bytes with each run: 1 Byte\[\], 1 CacheEntry",
@@ -34,9 +34,9 @@ public sealed class MemoryCacheRowTests : HostTest
         Assert.InRange(services.GetRequiredService<MemoryTrace>().TotalBytes, 10_000, 11_000);
     }
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 10)];
+    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 10))];
 
-    [Theory]
+    [Theory, OwnProcess]
     [MemberData(nameof(Seeds))]
     public async Task TracedCache_GrowsOnlyWithItsKeys(int seed)
     {
@@ -56,7 +56,7 @@ public sealed class MemoryCacheRowTests : HostTest
         (bool removes, int runs) = (random.Next(2) == 0, 0);
 
         MemoryGrowth steady = Root.MeasureGrowth(() => Use(key: 1), App.Services);
-        MemoryGrowth leaking = Root.MeasureGrowth(() => cache.Set(new object(), value()), App.Services);
+        MemoryGrowth leaking = Root.MeasureGrowth(() => cache.Set(new object(), value()), 128, App.Services);
 
         steady.ThrowIfGrowing();
         Assert.Equal("MemoryCache", Assert.Single(leaking.Holders).Name);
@@ -73,24 +73,24 @@ public sealed class MemoryCacheRowTests : HostTest
         }
     }
 
-    [Theory]
-    [InlineData("MemoryCache")]
-    [InlineData("Relay.Cache")]
-    [InlineData("Relay")]
-    public async Task SharedCacheThatAFieldRefersTo_HasItsOwnRowWithBuffers_WhichEitherNameAccepts(string name)
+    [Fact, OwnProcess]
+    public async Task SharedCacheThatAFieldRefersTo_HasItsOwnRowWithBuffers_WhichEitherNameAccepts()
     {
         Builder.Services.AddMemoryCache().AddSingleton(Channel.CreateUnbounded<byte[]>()).AddSingleton<Relay>();
         await StartAsync();
         IMemoryCache cache = App.Services.GetRequiredService<Relay>().Cache;
 
-        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[1000]), App.Services);
+        MemoryGrowth growth = Root.MeasureGrowth(() => cache.Set(new object(), new byte[1000]), 128, App.Services);
         MemoryRecount recount = Root.Recount(App.Services);
 
         string message = Assert.Throws<MemoryMismatchException>(() => recount.ThrowIfUncounted()).Message;
         Assert.StartsWith("128,000 bytes are not counted. That is the size of MemoryCache.", message);
         Assert.StartsWith("MemoryCache grows", growth.ToString());
-        recount.Without(name).ThrowIfUncounted();
-        growth.Without(name).ThrowIfGrowing();
+        Assert.All(["MemoryCache", "Relay.Cache", "Relay"], name =>
+        {
+            recount.Without(name).ThrowIfUncounted();
+            growth.Without(name).ThrowIfGrowing();
+        });
     }
 
     [Fact]

@@ -147,7 +147,6 @@ public sealed class ServiceWatchTests : HostTest
         Outbox.Add(2 * Size);
         GC.Collect();
         Root.Measure();
-        int skippedBefore = Root.LastRecount!.SkippedObjects;
 
         JsonNode recount = (await ReportAsync())["recount"]!;
 
@@ -155,9 +154,7 @@ public sealed class ServiceWatchTests : HostTest
         Assert.Equal(("Outbox._unsent", 2 * Size + 24), ((string?)first["name"], (long)first["growthBytes"]!));
         Assert.Equal(("Byte[]", 2), ((string?)first["types"]![0]!["name"], (int)first["types"]![0]!["count"]!));
         Assert.Equal(1, (int)recount["roots"]!);
-
-        // The timer can read again during the request, whose async methods are skipped too.
-        Assert.Contains((int)recount["skippedObjects"]!, new[] { skippedBefore, Root.LastRecount!.SkippedObjects });
+        Assert.Equal(0, (int)recount["skippedObjects"]!);
         Assert.InRange((double)recount["ageSeconds"]!, 0, (DateTimeOffset.UtcNow - startedAt).TotalSeconds);
         Assert.InRange(
             (long)recount["liveHeap"]!["outsideBytes"]!,

@@ -95,6 +95,79 @@ public sealed class DriftTests : MeasuringTest
         Assert.Null(growth.Failure());
     }
 
+    [Theory]
+    [InlineData(3)]
+    [InlineData(16)]
+    [InlineData(100)]
+    public void LostReleasesThatHaveFilledALimit_AreFound(int fitting)
+    {
+        MemoryTrace uploads = Root.Child("uploads");
+        uploads.LimitBytes = fitting * 5000;
+
+        Assert.Equal(
+            FormattableString.Invariant($"The count of 'root/uploads' has risen by {(fitting - 1) * 5000:N0} bytes ")
+                + "that the roots do not hold, until a limit refused a request. A release is lost.",
+            Root.Repeat(() => uploads.TryReserve(5000, out _), _broker).Failure()
+        );
+    }
+
+    [Fact]
+    public void QueueThatALimitHasStopped_IsNoLostRelease()
+    {
+        Root.LimitBytes = 20_000;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                if (Root.TryReserve(1000, out _))
+                    _broker.Ready.Enqueue(Block());
+            },
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
+    [Fact]
+    public void CountThatComesToRestBelowItsLimit_IsNoLostRelease()
+    {
+        Root.LimitBytes = 1_000_000;
+
+        Assert.Null(Root.Repeat(() => Root.Add(Root.TotalBytes < 20_000 ? 1000 : 0), _broker).Failure());
+    }
+
+    [Fact]
+    public void Drift_EndsTheMeasurement_AlthoughAHolderStillGrows()
+    {
+        MemoryGrowth growth = Root.RepeatWhileGrowing(
+            () =>
+            {
+                Root.Add(5000);
+                _broker.Ready.Enqueue([]);
+            },
+            _broker
+        );
+
+        Assert.Equal((128, "Broker.Ready"), (_broker.Ready.Count, Assert.Single(growth.Holders).Name));
+        Assert.InRange(growth.DriftBytesPerRun, 4900, 5000);
+    }
+
+    [Fact]
+    public void CountThatRisesWithTheTime_IsAnotherTests()
+    {
+        var time = new ManualTime();
+        Root.Gauge(this, _ => (long)time.Now.TotalMilliseconds);
+
+        MemoryGrowth growth = Root.RepeatWithPauses(
+            () => time.Now += TimeSpan.FromSeconds(1),
+            pause => time.Now += pause,
+            [_broker],
+            time: time
+        );
+
+        Assert.Null(growth.Failure());
+    }
+
     [Fact]
     public void GaugeThatThrows_FailsTheAssertion()
     {

@@ -38,19 +38,17 @@ public sealed class HolderGrowthTests : MeasuringTest
 
     public static TheoryData<string> DoubleNames => [.. Doubles.ByName.Keys];
 
-    [Fact]
+    [Fact, OwnProcess]
     public void WeakTable_GrowsOnlyIfItsKeysLive()
     {
         ConditionalWeakTable<object, byte[]> table = [];
         List<object> keysOutsideTheRoots = [];
 
-        Assert.Null(Root.MeasureGrowth(() => Add(new object()), table).Failure());
+        Assert.Null(Root.MeasureGrowth(() => Add(new object()), 128, table).Failure());
 
-        // Dead entries may be left, and another test's collection would remove them while the live ones are added.
-        table.Clear();
         Assert.Contains(
             "1 Byte[]",
-            Root.MeasureGrowth(() => keysOutsideTheRoots.Add(Add(new object())), table).Failure()
+            Root.MeasureGrowth(() => keysOutsideTheRoots.Add(Add(new object())), 128, table).Failure()
         );
         GC.KeepAlive(keysOutsideTheRoots);
 
@@ -70,6 +68,7 @@ public sealed class HolderGrowthTests : MeasuringTest
 
         Assert.Equal(
             "Bus.Changed grows by 96 bytes with each run: 1 Func<String>, 1 Version.\n"
+                + "  Kept by: Bus.Changed\n"
                 + "If it has a limit that 128 runs do not reach, pass its name to Without.",
             growth.Failure()
         );
@@ -282,15 +281,11 @@ public sealed class HolderGrowthTests : MeasuringTest
     }
 
     [Fact]
-    public void StaticField_IsSeenIfItsClassIsARoot()
-    {
-        Root.Repeat(() => Registry.Names.Add(1), _broker).ThrowIfGrowing();
-
+    public void ClassAsARoot_StandsForItsStaticFields() =>
         Assert.StartsWith(
-            "Registry.Names grows by 4 bytes with each run: a longer Int32[].",
+            "Registry.Names grows by 4 bytes with each run: a longer Int32[].\n  Kept by: static Registry.Names\n",
             Root.Repeat(() => Registry.Names.Add(1), typeof(Registry)).Failure()
         );
-    }
 
     [Fact]
     public void Without_AcceptsRowsAndClasses_AndChangesNothingElse()
@@ -304,7 +299,7 @@ public sealed class HolderGrowthTests : MeasuringTest
             _broker
         );
 
-        Assert.Matches("^Broker.Ready grows.*\nBroker.Poisoned grows.*\nIf one has a limit", growth.Failure());
+        Assert.Matches("^Broker.Ready grows.*\n.*\nBroker.Poisoned grows.*\n.*\nIf one has a limit", growth.Failure());
         Assert.StartsWith("Broker.Poisoned", growth.Without("Broker.Ready", "Broker.Poison").Failure());
         Assert.Null(growth.Without("Broker.Ready").Without("Broker.Poisoned").Failure());
         Assert.Null(growth.Without("Broker").Failure());

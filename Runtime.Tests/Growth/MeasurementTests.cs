@@ -8,30 +8,31 @@ public sealed class MeasurementTests : MeasuringTest
 {
     private readonly Broker _broker = new();
 
-    [Fact]
+    [Fact, OwnProcess]
     public void Work_RunsOnTheCallersThread_SoManyTimes()
     {
         List<int> threads = [];
 
-        Root.MeasureGrowth(() => threads.Add(Environment.CurrentManagedThreadId), _broker).ThrowIfGrowing();
+        Root.MeasureGrowth(() => threads.Add(Environment.CurrentManagedThreadId), 128, _broker).ThrowIfGrowing();
         Assert.Equal(Enumerable.Repeat(Environment.CurrentManagedThreadId, 128), threads);
 
         int runs = 0;
         Root.MeasureGrowth(() => runs++, 16, _broker).ThrowIfGrowing();
-        Assert.Equal(16, runs);
+        Root.MeasureGrowth(() => runs++).ThrowIfGrowing();
+        Assert.Equal(16 + 128, runs);
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task AsynchronousRuns_DoNotOverlap_AndMoreOfThemReachALimit()
     {
         int running = 0;
 
-        MemoryGrowth few = await Root.MeasureGrowthAsync(KeepAsync, _broker);
+        MemoryGrowth few = await Root.MeasureGrowthAsync(KeepAsync, 128, _broker);
         _broker.Ready.Clear();
-        MemoryGrowth many = await Root.MeasureGrowthAsync(KeepAsync, 400, _broker);
+        MemoryGrowth many = await Root.MeasureGrowthAsync(KeepAsync, _broker);
 
         Assert.StartsWith("Broker.Ready grows", few.Failure());
-        Assert.Equal("Nothing grows in 400 runs.", many.ToString());
+        Assert.Null(many.Failure());
 
         async Task KeepAsync()
         {
@@ -74,7 +75,7 @@ public sealed class MeasurementTests : MeasuringTest
 
         Root.RepeatWithPauses(() => _broker.Retained[0] = Block(), pause => paused += pause, [_broker]);
 
-        Assert.Equal(TimeSpan.FromMilliseconds(140), paused);
+        Assert.Equal(TimeSpan.FromMilliseconds(160), paused);
     }
 
     [Fact]
@@ -104,7 +105,7 @@ public sealed class MeasurementTests : MeasuringTest
         Assert.Equal(0, runs);
     }
 
-    [Fact]
+    [Fact, OwnProcess]
     public async Task ExceptionOfTheWork_EndsTheMeasurement()
     {
         Assert.Throws<InvalidDataException>(() => Root.MeasureGrowth(() => throw new InvalidDataException(), _broker));
@@ -126,6 +127,6 @@ public sealed class MeasurementTests : MeasuringTest
             _ = Root.MeasureGrowthAsync(null!, _broker);
         });
         Assert.Throws<ArgumentOutOfRangeException>("runs", () => Root.MeasureGrowth(work, 15, _broker));
-        Assert.Throws<ArgumentException>("roots", () => Root.MeasureGrowth(work));
+        Assert.Throws<ArgumentException>("roots", () => Root.MeasureGrowth(work, DateTime.MinValue));
     }
 }

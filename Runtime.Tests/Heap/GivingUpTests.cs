@@ -188,7 +188,7 @@ public sealed class GivingUpTests : MeasuringTest
         );
 
     [Theory, MemberData(nameof(Kinds))]
-    public void ObjectWhoseTypeCannotBeRead_IsSkipped_AndMakesNothingIncomplete(bool watchesAll)
+    public void ObjectWhoseTypeCannotBeRead_IsSkipped_AndMakesTheResultIncomplete(bool watchesAll)
     {
         object[] unreadable = [Block()];
         object[] value = [unreadable, unreadable, Block()];
@@ -200,9 +200,9 @@ public sealed class GivingUpTests : MeasuringTest
 
         MemoryRecount recount = Root.Recount([value]);
 
-        Assert.Equal((48 + BlockBytes, false), (Root.TotalBytes, Root.Snapshot().IsIncomplete));
-        Assert.Equal((1, false), (recount.SkippedObjects, recount.IsIncomplete));
-        const string Note = "\nObjects that were skipped, because their type cannot be read: 1.";
+        Assert.Equal((48 + BlockBytes, true), (Root.TotalBytes, Root.Snapshot().IsIncomplete));
+        Assert.Equal((1, true), (recount.SkippedObjects, recount.IsIncomplete));
+        const string Note = "\nThe walk is incomplete. It has skipped objects whose type cannot be read.";
         Assert.EndsWith(Note, recount.ToString());
         Assert.EndsWith(Note, Record.Exception(() => Root.Recount(value, Block()).ThrowIfUncounted(0))?.Message);
         Root.Add(1_000_000);
@@ -215,7 +215,7 @@ public sealed class GivingUpTests : MeasuringTest
         Root.EnsureTree().WalkOptions = new() { ReadType = _ => throw new NotSupportedException() };
         Watch("a", Block());
 
-        Assert.Equal((0, false), (Measure("a")[0], Root.Snapshot().IsIncomplete));
+        Assert.Equal((0, true), (Measure("a")[0], Root.Snapshot().IsIncomplete));
     }
 
     // The collections leave no garbage that could make up for later growth.

@@ -59,7 +59,8 @@ public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
         using IDisposable watch = Root.Watch(broker, self => self.Poisoned);
         using IDisposable gauge = Root.Gauge(broker, _ => gauged);
 
-        Default.Recount(broker).ThrowIfUncounted();
+        Default.Recount(broker, included).ThrowIfUncounted();
+        Assert.Throws<MemoryMismatchException>(() => Default.Recount(broker).ThrowIfUncounted());
         Assert.Equal(7, Default.Repeat(() => gauged += 7, included).DriftBytesPerRun);
         Assert.Equal(0, Default.Repeat(() => gauged += 7, broker).DriftBytesPerRun);
     }

@@ -25,6 +25,35 @@ public sealed class GaugeOverlapTests : MeasuringTest
         Assert.Equal(total, Measure(node)[0] / Size);
     }
 
+    [Theory]
+    [InlineData(Field, 1, 4)]
+    [InlineData(Field, 4, 4)]
+    [InlineData(Field, 5, 5)]
+    [InlineData("native", 4, 8)]
+    [InlineData("Broker.Missing", 4, 8)]
+    public void AddAndTheWatchesOfAllOwners_CountAsTheLarger_OnANodeOfTheirField(string node, int added, int total)
+    {
+        Broker[] brokers = [_broker, new()];
+        Root.Child(node).Add(added * Size);
+        foreach (Broker broker in brokers)
+        {
+            broker.InFlight.Add(new byte[2 * Size]);
+            Root.Child(node).Watch(broker, self => self.InFlight);
+        }
+
+        Assert.Equal(total, Measure(node)[0] / Size);
+        GC.KeepAlive(brokers);
+    }
+
+    [Fact]
+    public void AddAndAWatchInAnInitializer_CountAsTheLarger()
+    {
+        Root.Child(Field).Watch(_broker.InFlight).Add(new byte[2 * Size]);
+        Root.Child(Field).Add(2 * Size);
+
+        Assert.Equal(2, Measure(Field)[0] / Size);
+    }
+
     [Fact]
     public void GaugeOfAnotherOwner_IsAdded()
     {

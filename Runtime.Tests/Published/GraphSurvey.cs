@@ -77,26 +77,4 @@ internal static class GraphSurvey
             ? $"{string.Join(", ", wrong)} instead of {string.Join(", ", expected)}"
             : null;
     }
-
-    private sealed class CollectingThread : IDisposable
-    {
-        private readonly Thread _thread;
-        private volatile bool _isStopped;
-
-        public CollectingThread(Action collect, int pauseMilliseconds)
-        {
-            _thread = new Thread(() =>
-            {
-                for (Thread.Sleep(pauseMilliseconds); !_isStopped; Thread.Sleep(pauseMilliseconds))
-                    collect();
-            });
-            _thread.Start();
-        }
-
-        public void Dispose()
-        {
-            _isStopped = true;
-            _thread.Join();
-        }
-    }
 }

@@ -86,6 +86,7 @@ void CompareGraphs()
     if (!RuntimeFeature.IsDynamicCodeSupported) return;
     var faults = GraphSurvey.Run(seeds: 1);
     faults.AddRange(SeededProgram.Run(seeds: 300));
+    faults.AddRange(PausedSurvey.Run(seeds: 60));
     Expect(0, faults.Count, string.Join('\n', faults));
 }
 

@@ -6,7 +6,7 @@ using Shop;
 
 namespace MemTrace.Tests.Recounting;
 
-/// <summary>Gauges on a node that is named for a field of their owner, and gauges without a valid figure.</summary>
+/// <summary>Counts on a node that is named for a field, and gauges without a valid figure.</summary>
 public sealed class FieldGaugeTests : MeasuringTest
 {
     private const int Size = 100_000;
@@ -37,13 +37,67 @@ public sealed class FieldGaugeTests : MeasuringTest
     }
 
     [Fact]
-    public void WhatExceedsItsField_CoversOtherHolders()
+    public void SeededCountsOfFields_HideNoOtherHolder_HoweverHighTheyAre()
     {
-        _broker.Ready.Enqueue(new byte[Size]);
-        _broker.Poison(new byte[Size]);
-        Gauge("Broker.Ready", Size + 70_000);
+        Assert.All(Enumerable.Range(0, LongTests.Scale(500)), seed =>
+        {
+            var random = new Random(seed);
+            MemoryTrace trace = new ManualTimers().NewRoot();
+            Broker[] brokers = [.. Enumerable.Range(0, random.Next(1, 30)).Select(_ => new Broker())];
+            (bool addsReady, bool addsInFlight) = (random.Next(2) == 0, random.Next(2) == 0);
+            foreach (Broker broker in brokers)
+            {
+                broker.Ready.Enqueue(new byte[random.Next(128, 9000)]);
+                broker.InFlight.Add(random.Next(2) == 0 ? broker.Ready.Peek() : new byte[random.Next(128, 9000)]);
+                Count(trace.Child("Broker.Ready"), broker, addsReady, broker.Ready.Peek().Length * random.Next(1, 99));
+                Count(trace.Child("Broker.InFlight"), broker, addsInFlight, broker.InFlight[0].Length);
+            }
 
-        Assert.StartsWith("30,000 bytes are not counted.", MessageOf(Root.Recount(_broker).ThrowIfUncounted));
+            trace.Recount(brokers).ThrowIfUncounted(0);
+            brokers[0].Poison(new byte[20_000]);
+            Assert.Contains("bytes are not counted.", MessageOf(trace.Recount(brokers).ThrowIfUncounted));
+        });
+
+        static void Count(MemoryTrace node, Broker owner, bool adds, long bytes)
+        {
+            if (adds)
+                node.Add(bytes);
+            else
+                node.Gauge(owner, _ => bytes);
+        }
+    }
+
+    [Theory]
+    [InlineData("ready")]
+    [InlineData("Broker.Missing")]
+    [InlineData("Lobby.Ready")]
+    public void AddOnANodeOfNoFieldThatTheRootsReach_CoversAnyBuffers(string node)
+    {
+        _broker.Poison(new byte[Size]);
+        Root.Child(node).Add(Size);
+
+        Root.Recount(_broker).ThrowIfUncounted(0);
+    }
+
+    [Fact]
+    public void AddOfAStaticField_CoversOnlyThatField()
+    {
+        Root.Child("Outbox.Letters").Add(Size);
+
+        Assert.Contains(
+            "bytes are not counted.",
+            MessageOf(Root.Recount(typeof(Outbox), new byte[Size]).ThrowIfUncounted)
+        );
+    }
+
+    [Fact]
+    public void CountOfAField_CoversWhatLiesBehindItsDelegates()
+    {
+        byte[] body = new byte[Size];
+        var broker = new Broker(new Func<object>(body.Clone));
+        Root.Child("Broker.outside").Add(Size);
+
+        Root.Recount(broker).ThrowIfUncounted(0);
     }
 
     [Fact]
@@ -95,7 +149,10 @@ public sealed class FieldGaugeTests : MeasuringTest
         Root.Child("Broker.Poisoned").Gauge(broker, _ => Size);
         Root.Child("Broker.outside").Gauge(broker, _ => 30_000);
 
-        Root.Recount(broker, new byte[30_000]).ThrowIfUncounted(0);
+        Assert.Matches(
+            "^29,9.. bytes are not counted",
+            MessageOf(Root.Recount(broker, new byte[30_000]).ThrowIfUncounted)
+        );
     }
 
     [Fact]

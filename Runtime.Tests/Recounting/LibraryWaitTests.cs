@@ -5,7 +5,7 @@ using Xunit;
 
 namespace MemTrace.Tests.Recounting;
 
-/// <summary>The paused async methods of .NET 11 have no type that a walk can read. A method that waits for one is still found.</summary>
+/// <summary>The libraries of .NET 11 use runtime async. A method that waits for one of their methods names its row.</summary>
 public sealed class LibraryWaitTests
 {
     private const int Size = 100_000;

@@ -24,6 +24,12 @@ if (args is ["statics"])
     return;
 }
 
+if (args is ["recount"])
+{
+    Console.WriteLine(new MemoryTrace("root").Recount(new Broker()));
+    return;
+}
+
 if (args is ["late-statics"])
 {
     LateStaticsRun.Print();

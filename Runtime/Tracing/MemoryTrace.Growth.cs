@@ -6,67 +6,50 @@ namespace MemTrace;
 /// <content>Repeats some work in a test, and finds what grows with each run.</content>
 public sealed partial class MemoryTrace
 {
-    /// <summary>Runs the work 128 times on this thread, and finds the holders and counts that rise with each run.</summary>
-    /// <remarks>It pauses briefly a few times, and for a second if something seems to grow. An exception of the work ends it.</remarks>
+    /// <summary>Repeats the work on this thread, and finds the holders and counts that rise with each run, anywhere in the process.</summary>
+    /// <remarks>
+    /// It runs the work 128 times. While something grows, it goes on for up to 16,384 runs, so a holder passes once it is full.
+    /// It collects garbage and pauses between runs, and waits for the other growth tests of the process. An exception of the work ends it.
+    /// </remarks>
     /// <param name="work">One run. It should leave the program as it has found it.</param>
-    /// <param name="roots">As for <see cref="Recount"/>.</param>
+    /// <param name="roots">As for <see cref="Recount"/>, but none is needed. The work, all static fields and all timers are roots too.</param>
     /// <returns>The result. Call its <see cref="MemoryGrowth.ThrowIfGrowing"/>.</returns>
     /// <exception cref="ArgumentNullException">An argument or a root is null.</exception>
-    /// <exception cref="ArgumentException">The work is asynchronous, there is no root, or one is a struct or an open generic type.</exception>
+    /// <exception cref="ArgumentException">The work is asynchronous, or a root is a struct or an open generic type.</exception>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
-    public MemoryGrowth MeasureGrowth(Action work, params object[] roots) =>
-        MeasureGrowth(work, GrowthMeasurement.DefaultRuns, roots);
+    public MemoryGrowth MeasureGrowth(Action work, params object[] roots) => Repeat(work, runs: null, roots);
 
-    /// <summary>Runs the work so many times on this thread, and finds the holders and counts that rise with each run.</summary>
+    /// <summary>Runs the work exactly so many times on this thread, and finds the holders and counts that rise with each run.</summary>
     /// <param name="work">One run. It should leave the program as it has found it.</param>
     /// <param name="runs">At least 16. A holder that is full after half of them does not grow.</param>
-    /// <param name="roots">As for <see cref="Recount"/>.</param>
+    /// <param name="roots">As for <see cref="Recount"/>, but none is needed.</param>
     /// <exception cref="ArgumentOutOfRangeException">There are fewer than 16 runs.</exception>
     /// <inheritdoc cref="MeasureGrowth(Action, object[])"/>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
-    public MemoryGrowth MeasureGrowth(Action work, int runs, params object[] roots)
-    {
-        GrowthMeasurement measurement = PrepareGrowth(work, runs, roots);
-        if (
-            Array.Exists(work.GetInvocationList(), one =>
-                one.Method.IsDefined(typeof(AsyncStateMachineAttribute), false)
-            )
-        )
-            throw AsynchronousWork(nameof(work));
-
-        return measurement.Run(work, Thread.Sleep);
-    }
+    public MemoryGrowth MeasureGrowth(Action work, int runs, params object[] roots) => Repeat(work, runs, roots);
 
     /// <typeparam name="TResult">What the work returns, which is dropped. It must not be a task.</typeparam>
     /// <inheritdoc cref="MeasureGrowth(Action, object[])"/>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
     public MemoryGrowth MeasureGrowth<TResult>(Func<TResult> work, params object[] roots) =>
-        MeasureGrowth(work, GrowthMeasurement.DefaultRuns, roots);
+        Repeat(work, runs: null, roots);
 
     /// <typeparam name="TResult">What the work returns, which is dropped. It must not be a task.</typeparam>
     /// <inheritdoc cref="MeasureGrowth(Action, int, object[])"/>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
-    [UnconditionalSuppressMessage("Trimming", "IL2090", Justification = "It only refuses a wrong argument.")]
-    public MemoryGrowth MeasureGrowth<TResult>(Func<TResult> work, int runs, params object[] roots)
-    {
-        // Without this overload, C# would convert a lambda that returns a task to an Action.
-        ArgumentNullException.ThrowIfNull(work);
-        if (typeof(TResult).GetMember(nameof(Task.GetAwaiter)).Length > 0)
-            throw AsynchronousWork(nameof(work));
+    public MemoryGrowth MeasureGrowth<TResult>(Func<TResult> work, int runs, params object[] roots) =>
+        Repeat(work, runs, roots);
 
-        return MeasureGrowth(new Action(() => work()), runs, roots);
-    }
-
-    /// <summary>Runs the work 128 times, one after another, and finds the holders and counts that rise with each run.</summary>
-    /// <exception cref="ArgumentException">There is no root, or one is a struct or an open generic type.</exception>
+    /// <summary>Repeats the work, one run after another, and finds the holders and counts that rise with each run, anywhere in the process.</summary>
+    /// <exception cref="ArgumentException">A root is a struct or an open generic type.</exception>
     /// <exception cref="InvalidOperationException">The work returns null.</exception>
     /// <inheritdoc cref="MeasureGrowth(Action, object[])"/>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
     public Task<MemoryGrowth> MeasureGrowthAsync(Func<Task> work, params object[] roots) =>
-        MeasureGrowthAsync(work, GrowthMeasurement.DefaultRuns, roots);
+        PrepareGrowth(work, runs: null, roots).RunAsync(work, Task.Delay);
 
-    /// <summary>Runs the work so many times, one after another, and finds the holders and counts that rise with each run.</summary>
-    /// <exception cref="ArgumentException">There is no root, or one is a struct or an open generic type.</exception>
+    /// <summary>Runs the work exactly so many times, one after another, and finds the holders and counts that rise with each run.</summary>
+    /// <exception cref="ArgumentException">A root is a struct or an open generic type.</exception>
     /// <exception cref="InvalidOperationException">The work returns null.</exception>
     /// <inheritdoc cref="MeasureGrowth(Action, int, object[])"/>
     [RequiresDynamicCode(RecountNeedsDynamicCode)]
@@ -76,11 +59,38 @@ public sealed partial class MemoryTrace
     private static ArgumentException AsynchronousWork(string parameter) =>
         new($"The work is asynchronous, so nothing would wait for it. Call {nameof(MeasureGrowthAsync)}.", parameter);
 
-    private GrowthMeasurement PrepareGrowth(Delegate work, int runs, object[] roots)
+    private MemoryGrowth Repeat(Action work, int? runs, object[] roots)
+    {
+        GrowthMeasurement measurement = PrepareGrowth(work, runs, roots);
+        if (
+            Array.Exists(work.GetInvocationList(), one =>
+                one.Method.IsDefined(typeof(AsyncStateMachineAttribute), false)
+            )
+        )
+            throw AsynchronousWork(nameof(work));
+        return measurement.Run(work, Thread.Sleep);
+    }
+
+    // Without the public overloads for this, C# would convert a lambda that returns a task to an Action.
+    [UnconditionalSuppressMessage("Trimming", "IL2090", Justification = "It only refuses a wrong argument.")]
+    private MemoryGrowth Repeat<TResult>(Func<TResult> work, int? runs, object[] roots)
+    {
+        GrowthMeasurement measurement = PrepareGrowth(work, runs, roots);
+        if (typeof(TResult).GetMember(nameof(Task.GetAwaiter)).Length > 0)
+            throw AsynchronousWork(nameof(work));
+        return measurement.Run(() => work(), Thread.Sleep);
+    }
+
+    private GrowthMeasurement PrepareGrowth(Delegate work, int? runs, object[] roots)
     {
         ArgumentNullException.ThrowIfNull(work);
-        ArgumentOutOfRangeException.ThrowIfLessThan(runs, GrowthMeasurement.MinRuns);
-        ThrowIfInvalid(roots);
-        return new GrowthMeasurement(this, runs, [.. roots]);
+        ArgumentOutOfRangeException.ThrowIfLessThan(
+            runs ?? GrowthMeasurement.MinRuns,
+            GrowthMeasurement.MinRuns,
+            nameof(runs)
+        );
+        if (roots is not [])
+            ThrowIfInvalid(roots);
+        return new GrowthMeasurement(this, runs, [.. roots], work);
     }
 }

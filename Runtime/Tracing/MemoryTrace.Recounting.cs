@@ -11,6 +11,9 @@ public sealed partial class MemoryTrace
     /// <remarks>Once all those roots are collected or unregistered, it has no roots and no holders.</remarks>
     public MemoryRecount? LastRecount => Parent is null ? EnsureTree().Samplers?.Watches.Roots.Last : null;
 
+    /// <summary>The bytes from <see cref="Add"/>, without those of the nodes below.</summary>
+    internal long OwnAddedBytes => GetStatistics(includeDescendants: false).AddedBytes;
+
     /// <summary>Calls <see cref="Measure"/>, walks the roots on this thread, and compares their bytes with this node's.</summary>
     /// <param name="roots">Objects, such as services or a service provider. A <see cref="Type"/> means its static fields.</param>
     /// <returns>The result. A part that cannot be read does not throw, but sets <see cref="MemoryRecount.IsIncomplete"/>.</returns>
@@ -45,6 +48,9 @@ public sealed partial class MemoryTrace
 
         return RootWatches.Register(this, PrepareWatch(WatchKind.Holder), roots);
     }
+
+    /// <summary>This node, and all below it.</summary>
+    internal IEnumerable<MemoryTrace> Subtree() => GetChildren().SelectMany(child => child.Subtree()).Prepend(this);
 
     private static void ThrowIfInvalid(object[] roots)
     {

@@ -13,12 +13,14 @@ internal static class LibraryReferences
 
     private const string KestrelConnection =
         "Microsoft.AspNetCore.Server.Kestrel.Core.Internal.Infrastructure.KestrelConnection";
-    private const string CallbackNode = "System.Threading.CancellationTokenSource+CallbackNode";
+    public const string CallbackNode = "System.Threading.CancellationTokenSource+CallbackNode";
     private const string CallbackLists = "System.Threading.CancellationTokenSource+Registrations";
 
     private static readonly (string Class, string Field)[] s_links =
     [
         // To the other timers of the process.
+        ("System.Threading.TimerQueue", "_shortTimers"),
+        ("System.Threading.TimerQueue", "_longTimers"),
         ("System.Threading.TimerQueueTimer", "_associatedTimerQueue"),
         ("System.Threading.TimerQueueTimer", "_next"),
         ("System.Threading.TimerQueueTimer", "_prev"),

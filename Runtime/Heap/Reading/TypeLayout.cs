@@ -12,6 +12,13 @@ internal class TypeLayout
     // Zero unless the type is an array.
     private readonly int _elementBytes;
 
+    // Null unless the objects have no metadata.
+    private readonly Func<object, long>? _readBytes;
+
+    /// <summary>For objects without metadata, which only the runtime can describe.</summary>
+    protected TypeLayout(ReferenceReader reader, Func<object, long> readBytes) =>
+        (Reader, _readBytes) = (reader, readBytes);
+
     public TypeLayout(Type type, bool mayCompile)
     {
         FieldInfo[] fields = mayCompile ? [.. HeapLayout.FieldsOf(type)] : [];
@@ -51,7 +58,18 @@ internal class TypeLayout
     public long BytesOf(object value) =>
         value is string text ? HeapLayout.OfString(text)
         : IsArray ? HeapLayout.OfArray(((Array)value).LongLength, _elementBytes)
-        : _objectBytes;
+        : _readBytes?.Invoke(value) ?? _objectBytes;
+
+    /// <summary>Passes all references of an object or an array to a visitor at once.</summary>
+    public void ReadAll(object value, IReferenceVisitor visitor)
+    {
+        long count =
+            Reader is null ? 0
+            : IsArray ? ((Array)value).LongLength
+            : 1;
+        for (long index = 0; index < count; index++)
+            Reader!(value, (nint)index, visitor);
+    }
 
     // The Native AOT compiler recognizes the guard only if it stands alone.
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]

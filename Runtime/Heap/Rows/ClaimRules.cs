@@ -64,10 +64,7 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
             return isItsTurn ? null : new(Turn.Rest, RegionOfService(type, site.Region));
         }
 
-        // A lambda that captures only "this" has no closure. Its target is the test itself.
-        bool isTestAsClosure =
-            site.Parent?.Role == ObjectRole.Delegate && type is { Origin: Origin.Tests, DoubleName: null };
-        if (!isTestAsClosure || site.Region.Kind == RegionKind.Double)
+        if (!TestDoubles.IsTestAsClosure(type, site.Parent) || site.Region.Kind == RegionKind.Double)
             return null;
 
         survey.NoteDouble();

@@ -6,6 +6,9 @@ namespace MemTrace;
 internal static class HolderNames
 {
     public const string Libraries = "libraries";
+    public const string Timers = "timers";
+    public const string LoadedAssemblies = "loaded assemblies";
+    public const string RestOfHeap = "the rest of the heap";
     public const string EntryCaches = nameof(EntryCache);
     public const string Copies = nameof(CachedEntries);
 
@@ -16,8 +19,13 @@ internal static class HolderNames
         $"{OfClass(Assemblies.IsOwn(field.DeclaringType!) ? field.DeclaringType! : owner)}.{OfMember(field.Name)}";
 
     /// <summary>An async lambda or local function has the name of the method around it.</summary>
-    public static string OfAwait(Type stateMachine) =>
-        $"{AwaitPrefix}{OfClass(stateMachine)}.{OfMember(stateMachine.Name)}";
+    public static string OfAwait(Type stateMachine) => AwaitPrefix + OfMethod(stateMachine, stateMachine.Name);
+
+    /// <inheritdoc cref="OfAwait(Type)"/>
+    public static string OfAwait(Type owner, string method) => AwaitPrefix + OfMethod(owner, method);
+
+    /// <summary>A lambda or a local function has the name of the method around it.</summary>
+    public static string OfMethod(Type owner, string method) => $"{OfClass(owner)}.{OfMember(method)}";
 
     /// <summary>A service has the name of its nearest public class, if it has one: users know <c>Channel</c>, and no subclass of it.</summary>
     public static string OfService(Type type) =>

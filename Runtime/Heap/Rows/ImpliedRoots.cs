@@ -28,7 +28,11 @@ internal sealed class ImpliedRoots(ProgramStatics statics, bool hasServices)
 
     public void AddProgramClasses()
     {
-        foreach (Type type in hasServices ? statics.FindClasses() : [])
+        foreach (
+            Type type in hasServices
+                ? statics.FindClasses(static one => Assemblies.OriginOf(one) == Origin.Program)
+                : []
+        )
             AddClass(type);
     }
 

@@ -22,29 +22,49 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     /// <summary>Whether it is a service that the program refers to. Its name then holds only if a container has that service too.</summary>
     public bool IsBehindField { get; init; }
 
+    /// <inheritdoc cref="CensusKey.IsShared"/>
+    public bool IsShared { get; init; }
+
     /// <summary>The turn of a field.</summary>
     public Turn Turn { get; init; } = Turn.Fields;
 
     public IEnumerable<TypeTally> Tallies => _tallies?.Values ?? Enumerable.Empty<TypeTally>();
 
-    public BufferSums Buffers { get; set; }
+    public long Bytes => Tallies.Sum(tally => tally.Bytes);
+
+    public BufferSums Buffers { get; private set; }
+
+    /// <summary>The arrays of bytes that are buffers only if their row has a pile of them.</summary>
+    public BufferSums SmallArrays { get; private set; }
+
+    public void AddBuffer(BufferSums one)
+    {
+        if (one.All < TypeFacts.SmallestBuffer)
+            SmallArrays += one;
+        else
+            Buffers += one;
+    }
 
     /// <summary>Charges an object's own bytes.</summary>
-    public TypeTally Charge(RowType type, long bytes)
+    public TypeTally Charge(RowType type, object value, long bytes)
     {
         // A region is walked in long runs, so a type rarely needs a lookup.
         if (type.LastTally is not { } tally || tally.Region != this)
             type.LastTally = tally = TallyOf(type);
         tally.Count++;
         tally.Bytes += bytes;
+        if (type.Spare is { } spare)
+            tally.SpareBytes += spare.BytesOf(value);
+        if (type.IsSampled)
+            (tally.Sample ??= new()).Add(value, bytes);
         return tally;
     }
 
     public void Clear()
     {
-        Buffers = default;
+        Buffers = SmallArrays = default;
         foreach (TypeTally tally in Tallies)
-            (tally.Count, tally.Bytes, tally.WatchedBytes, tally.SpareBytes) = (0, 0, 0, 0);
+            (tally.Count, tally.Bytes, tally.WatchedBytes, tally.SpareBytes, tally.Sample) = (0, 0, 0, 0, null);
     }
 
     private TypeTally TallyOf(RowType type)
@@ -71,4 +91,7 @@ internal sealed class TypeTally(Region region, TypeFacts type)
 
     /// <summary>The <see cref="SpareCapacity"/> of these objects. Only a census reads it.</summary>
     public long SpareBytes { get; set; }
+
+    /// <summary>Null unless the type <see cref="RowType.IsSampled"/>.</summary>
+    public ObjectSample? Sample { get; set; }
 }

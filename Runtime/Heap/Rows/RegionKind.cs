@@ -14,6 +14,7 @@ internal enum RegionKind
     /// <summary>The framework's services.</summary>
     Services,
 
+    /// <summary>A pool, or the fixed buffer that a class inherits from .NET.</summary>
     Pool,
 
     /// <summary>A test double.</summary>

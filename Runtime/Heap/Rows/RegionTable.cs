@@ -9,6 +9,7 @@ internal sealed class RegionTable
 {
     private readonly List<Region> _all = [];
     private readonly Dictionary<(string? Name, Region? Parent, RegionKind Kind), Region> _shared = [];
+    private readonly Dictionary<string, Region> _ofProcess = [];
 
     /// <summary>A region comes after its parent.</summary>
     public IReadOnlyList<Region> All => _all;
@@ -16,7 +17,10 @@ internal sealed class RegionTable
     /// <summary>What nothing names.</summary>
     public Region Libraries => Share(name: null, parent: null, RegionKind.Program);
 
-    public long Bytes => _all.SelectMany(region => region.Tallies).Sum(tally => tally.Bytes);
+    /// <summary>What a growth test keeps for itself.</summary>
+    public Region Records => Named(nameof(Records), RegionKind.Double);
+
+    public long Bytes => _all.Sum(region => region.Bytes);
 
     public Region Add(Region region)
     {
@@ -45,6 +49,11 @@ internal sealed class RegionTable
 
     /// <summary>The one region of a row that depends on no field above it.</summary>
     public Region Named(string name, RegionKind kind = RegionKind.Program) => Share(name, parent: null, kind);
+
+    /// <summary>The one region of a row beyond a growth test's own roots.</summary>
+    public Region Shared(string name) =>
+        _ofProcess.GetValueOrDefault(name)
+        ?? (_ofProcess[name] = Add(new(name, parent: null, RegionKind.Program) { IsShared = true }));
 
     /// <summary>The part of a region that is of this kind.</summary>
     public Region PartOf(Region region, RegionKind kind, string? name = null) =>

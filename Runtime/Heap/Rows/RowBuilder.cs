@@ -5,6 +5,9 @@ internal static class RowBuilder
 {
     // A host has hundreds of small services.
     private const long SmallestServiceRow = 1_000_000;
+
+    // Any program has some keys and digests that it does not count.
+    private const long LargestSumOfNoPile = 1_000_000;
     private const int TypesInARow = 3;
 
     private static readonly Label s_unnamed = new(HolderNames.Libraries, NamedBy.Nothing, HasBuffers: true);
@@ -43,18 +46,29 @@ internal static class RowBuilder
         ];
     }
 
-    /// <summary>All objects by row and type, apart from those that only test doubles keep.</summary>
-    public static List<CensusEntry> TakeCensus(IReadOnlyList<Region> regions, ContainerServices services)
+    public static Census TakeCensus(RegionTable regions, ContainerServices services)
     {
-        List<CensusEntry> census = [];
-        foreach ((Region region, Label label, _) in NameParts(regions, services).Where(part => !part.Label.IsOfDouble))
+        var census = new Census { WalkedBytes = regions.Bytes, RecordBytes = regions.Records.Bytes };
+        foreach (
+            (Region region, Label label, _) in NameParts(regions.All, services).Where(part => !part.Label.IsOfDouble)
+        )
         {
             foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
             {
-                Type type = tally.Type.Type;
-                census.Add(new(label.Name, type, tally.Count, tally.Bytes, tally.WatchedBytes) { Field = label.Field });
+                var key = new CensusKey(label.Name, tally.Type.Kind, region.IsShared);
+                census.Add(key, new(tally.Count, tally.Bytes, tally.WatchedBytes));
                 if (tally.SpareBytes > 0)
-                    census.Add(new(label.Name, SpareCapacity.Of(type)!.ArrayType, SpareBytes: tally.SpareBytes));
+                    census.Add(
+                        key with
+                        {
+                            Type = new(SpareCapacity.Of(key.Type.Type)!.ArrayType),
+                        },
+                        new(SpareBytes: tally.SpareBytes)
+                    );
+                if (tally.Sample is { } sample)
+                    census.Samples.Add((key, sample));
+                if (label.Field is { } field)
+                    census.Fields.Add((label.Name, field));
             }
         }
 
@@ -76,7 +90,7 @@ internal static class RowBuilder
             );
         }
 
-        return [.. regions.Select(region => new Part(region, labels[region], region.Tallies.Sum(one => one.Bytes)))];
+        return [.. regions.Select(region => new Part(region, labels[region], region.Bytes))];
     }
 
     private static Label LabelOfService(Region region, Label above, bool isOfContainer)
@@ -121,21 +135,26 @@ internal static class RowBuilder
             .. parts
                 .SelectMany(part => part.Region.Tallies)
                 .Where(tally => tally.Count > 0)
-                .GroupBy(tally => tally.Type.Type)
+                .GroupBy(tally => tally.Type.Kind)
                 .Select(same => (Type: same.Key, Count: same.Sum(one => one.Count), Bytes: same.Sum(one => one.Bytes)))
                 .OrderByDescending(type => type.Bytes)
                 .Take(TypesInARow)
-                .Select(type => new RecountedType(HolderNames.OfType(type.Type), type.Count, type.Bytes)),
+                .Select(type => new RecountedType(type.Type.Name, type.Count, type.Bytes)),
         ];
-        BufferSums buffers = parts
-            .Where(part => part.Label.HasBuffers)
-            .Aggregate(default(BufferSums), (sum, part) => sum + part.Region.Buffers);
-        return new RecountedHolder(name, parts.Sum(part => part.Bytes), buffers, types)
+        return new RecountedHolder(name, parts.Sum(part => part.Bytes), SumBuffers(parts), types)
         {
             Fields = [.. parts.Select(part => part.Label.Field).OfType<string>().Distinct()],
             IsLeftOutDouble = Array.Exists(parts, IsLeftOutDouble),
             HasContainerCache = Array.Exists(parts, part => withContainerCache.Contains(part.Region)),
         };
+    }
+
+    private static BufferSums SumBuffers(Part[] row)
+    {
+        (BufferSums buffers, BufferSums small) = (default, default);
+        foreach (Part part in row.Where(part => part.Label.HasBuffers))
+            (buffers, small) = (buffers + part.Region.Buffers, small + part.Region.SmallArrays);
+        return small.All > LargestSumOfNoPile ? buffers + small : buffers;
     }
 
     private static bool IsLeftOutDouble(Part part) =>
@@ -148,7 +167,7 @@ internal static class RowBuilder
     // A service behind a double has its own name, and is the double's all the same.
     private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers, bool IsOfDouble = false)
     {
-        /// <inheritdoc cref="CensusEntry.Field"/>
+        /// <summary>If the row is a container's service or the event of an inner class, the field through which the walk has reached it.</summary>
         public string? Field { get; init; }
     }
 

@@ -19,8 +19,9 @@ internal sealed class RowPass : IReferenceVisitor
     private readonly ClaimRules _rules;
     private readonly FieldValues _fieldValues = [];
 
-    // The region that is being walked, and the type of the object whose references are being visited.
+    // The region that is being walked, and the object whose references are being visited, with its type.
     private Region _region;
+    private object? _parentValue;
     private TypeFacts? _parent;
     private int _nextSurveyAt;
 
@@ -44,9 +45,13 @@ internal sealed class RowPass : IReferenceVisitor
     /// <inheritdoc cref="ContainerServices"/>
     public ContainerServices Services => _rules.Services;
 
+    /// <summary>If it is set, it gets the objects at which this pass stops, and those of doubles, which must come after its own.</summary>
+    public ProcessSearch? Successor { get; init; }
+
     /// <param name="roots">The results of <see cref="StaticRoot.Resolve"/>.</param>
+    /// <param name="lateRoots">Objects that get only what the fields and services behind those roots leave.</param>
     /// <param name="implied">Null for a recount in a test.</param>
-    public void Run(IReadOnlyList<object> roots, ImpliedRoots? implied)
+    public void Run(IReadOnlyList<object> roots, object[] lateRoots, ImpliedRoots? implied)
     {
         _survey.BeginPass();
         AddFirstHolders();
@@ -59,6 +64,8 @@ internal sealed class RowPass : IReferenceVisitor
                 AddField(root, _survey.Regions.Libraries);
         }
 
+        foreach (object root in lateRoots)
+            _turns.Add(root, new(Turn.Statics, _survey.Regions.Libraries), isMarked: false);
         if (implied is null)
             RunTurns();
         else
@@ -68,7 +75,7 @@ internal sealed class RowPass : IReferenceVisitor
     void IReferenceVisitor.Visit(object? value, int field)
     {
         if (value is not null && Claim(value) is { } type)
-            Enter(value, type);
+            Enter(value, type, field);
     }
 
     private void RunTurns()
@@ -77,6 +84,8 @@ internal sealed class RowPass : IReferenceVisitor
         {
             if (_turns.Current == Turn.Holders)
                 starts.Groups.ForEach(ListFields);
+            else if (_turns.Current == Turn.Doubles && Successor is not null)
+                starts.Groups.ForEach(LeaveToSuccessor);
             else
                 WalkTurn(starts.Groups);
         }
@@ -105,6 +114,12 @@ internal sealed class RowPass : IReferenceVisitor
                 implied.AddGenericClasses(_types.All.Select(type => type.Facts));
             } while (added < implied.Statics.Count);
         }
+    }
+
+    private void LeaveToSuccessor(RegionStarts.Group doubles)
+    {
+        foreach (object value in doubles.Objects.OfType<object>())
+            Successor!.AddLeftOut(value, doubles.AreMarked);
     }
 
     private void AddFirstHolders()
@@ -158,20 +173,24 @@ internal sealed class RowPass : IReferenceVisitor
 
     private void AddFieldsOfHolder(object holder, RowType type, Region above)
     {
-        above.Charge(type, type.Facts.BytesOf(holder));
+        above.Charge(type, holder, type.Facts.BytesOf(holder));
         var regions = new Region?[type.Facts.ReferenceFields.Length];
         foreach ((object value, int field) in _fieldValues)
-            AddField(value, regions[field] ??= _survey.Regions.AddField(type, field, above));
+        {
+            Region region = regions[field] ??= _survey.Regions.AddField(type, field, above);
+            bool isFixedBuffer = type.Facts.FixedBuffers?.Includes(holder, field) == true;
+            AddField(value, isFixedBuffer ? _survey.Regions.PartOf(region, RegionKind.Pool) : region);
+        }
     }
 
     // What a double inherits from a class of the program is the program's.
     private void AddFieldsOfDouble(object holder, RowType type, Region above)
     {
         Region own = _rules.RegionOfDouble(type.Facts.DoubleName!, above);
-        own.Charge(type, type.Facts.BytesOf(holder));
+        own.Charge(type, holder, type.Facts.BytesOf(holder));
         foreach ((object value, int field) in _fieldValues)
         {
-            if (Assemblies.OriginOf(type.Facts.ReferenceFields[field].DeclaringType!) == Origin.Program)
+            if (TestDoubles.IsInheritedFromProgram(type.Facts.ReferenceFields[field]))
                 AddField(
                     value,
                     _survey.Regions.Named(HolderNames.OfField(type.Facts.ReferenceFields[field], type.Facts.Type))
@@ -228,10 +247,10 @@ internal sealed class RowPass : IReferenceVisitor
     private void WalkFrom(object start)
     {
         _parent = null;
-        Enter(start, _types.Of(start)!);
+        Enter(start, _types.Of(start)!, field: 0);
         while (_walk.Pop() is { } next)
         {
-            _parent = _types.Of(next)!.Facts;
+            (_parentValue, _parent) = (next, _types.Of(next)!.Facts);
             _walk.Read(next, _parent, this);
             if (_walk.Objects < _nextSurveyAt)
                 continue;
@@ -243,15 +262,17 @@ internal sealed class RowPass : IReferenceVisitor
         }
     }
 
-    private void Enter(object value, RowType type)
+    private void Enter(object value, RowType type, int field)
     {
         TypeFacts facts = type.Facts;
-        TypeTally tally = _region.Charge(type, _walk.Enter(value, facts));
-        if (type.Spare is { } spare)
-            tally.SpareBytes += spare.BytesOf(value);
-        if (facts.BufferBytesOf(value, _parent) is > 0 and long bytes)
+        TypeTally tally = _region.Charge(type, value, _walk.Enter(value, facts));
+        Successor?.AddNeighbors(value, facts, _region);
+        if (
+            facts.BufferBytesOf(value, _parent) is > 0 and long bytes
+            && _parent?.FixedBuffers?.Includes(_parentValue!, field) != true
+        )
         {
-            _region.Buffers += _covered?.Classify(value, bytes) ?? new BufferSums(bytes);
+            _region.AddBuffer(_covered?.Classify(value, bytes) ?? new BufferSums(bytes));
             if (_covered?.IsOnlyWatched(value) == true)
                 tally.WatchedBytes += bytes;
         }
@@ -264,8 +285,14 @@ internal sealed class RowPass : IReferenceVisitor
         if (type is { IsPlain: true })
             return _walk.Mark(value) ? type : null;
 
+        if (type is null || _survey.Skips(type))
+        {
+            Successor?.AddStop(value, _region);
+            return null;
+        }
+
         var site = new Site(_region, _parent);
-        if (type is null or { IsSkipped: true } || _rules.TryDecline(value, type.Facts, site))
+        if (_rules.TryDecline(value, type.Facts, site))
             return null;
 
         type.IsInCache |= _turns.Current == Turn.Caches || _region.Turn == Turn.Caches;

@@ -11,6 +11,9 @@ internal sealed class RowType(TypeFacts facts, bool isSkipped)
     /// <summary>Null unless it is a collection, and the recount takes a census.</summary>
     public SpareCapacity? Spare { get; init; }
 
+    /// <summary>Whether a census keeps some of its objects.</summary>
+    public bool IsSampled { get; init; }
+
     /// <summary>Whether its objects always belong to the region that reaches them first, as most do.</summary>
     public bool IsPlain { get; } = !isSkipped && facts is { Role: ObjectRole.Plain, Holder: null, DoubleName: null };
 

@@ -7,13 +7,13 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class Survey
 {
-    private readonly bool _takesCensus;
+    private readonly CensusRequest? _census;
     private bool _hasMetDouble;
     private bool _hasMetProgram;
     private bool _hasLateHolder;
 
-    public Survey(HeapWalker walk, bool takesCensus) =>
-        (Types, _takesCensus) = (new MetTypes<RowType>(walk, Meet), takesCensus);
+    public Survey(HeapWalker walk, CensusRequest? census) =>
+        (Types, _census) = (new MetTypes<RowType>(walk, Meet), census);
 
     public MetTypes<RowType> Types { get; }
 
@@ -41,6 +41,10 @@ internal sealed class Survey
     // The first objects of a class are taken for holders, and a cache's walk ends at those.
     private bool HasHeldBackCachedData =>
         Types.All.Any(static type => type is { IsLongLived: false, IsInCache: true, Holders: > 0 });
+
+    /// <summary>Whether this pass stops at the type's objects. The work of any growth test can lead into its test framework.</summary>
+    public bool Skips(RowType type) =>
+        type.IsSkipped || (_census is not null && !HasDoubles && type.Facts.Origin == Origin.TestLibrary);
 
     public void NoteDouble() => _hasMetDouble = true;
 
@@ -73,7 +77,8 @@ internal sealed class Survey
     {
         _hasMetDouble |= facts.DoubleName is not null;
         _hasMetProgram |= facts.IsOfProgram;
-        bool isSkipped = facts.Role == ObjectRole.Stop || (_takesCensus && ObjectRoles.IsBookkeeping(facts.Type));
-        return new RowType(facts, isSkipped) { Spare = _takesCensus ? SpareCapacity.Of(facts.Type) : null };
+        bool isSkipped =
+            facts.Role == ObjectRole.Stop || (_census is not null && ObjectRoles.IsBookkeeping(facts.Type));
+        return _census?.Describe(facts, isSkipped) ?? new RowType(facts, isSkipped);
     }
 }

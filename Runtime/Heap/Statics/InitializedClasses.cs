@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
-using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 
 namespace MemTrace;
@@ -12,8 +11,6 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class InitializedClasses
 {
-    private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-
     private readonly Func<nint, bool> _isInitialized;
 
     private InitializedClasses(Func<nint, bool> isInitialized) => _isInitialized = isInitialized;
@@ -52,20 +49,9 @@ internal sealed class InitializedClasses
             return null;
 
         Type? table = typeof(object).Assembly.GetType("System.Runtime.CompilerServices.MethodTable");
-        if (table?.GetField("AuxiliaryData", Members) is not { FieldType.IsPointer: true } data)
-            return null;
-
-        MethodInfo? getter = data.FieldType.GetElementType()!.GetMethod("get_IsClassInited", Members, []);
-        if (getter?.ReturnType != typeof(bool))
-            return null;
-
-        var method = new DynamicMethod(getter.Name, typeof(bool), [typeof(nint)], restrictedSkipVisibility: true);
-        ILGenerator code = method.GetILGenerator();
-        code.Emit(OpCodes.Ldarg_0);
-        code.Emit(OpCodes.Ldfld, data);
-        code.Emit(OpCodes.Call, getter);
-        code.Emit(OpCodes.Ret);
-        return method.CreateDelegate<Func<nint, bool>>();
+        FieldInfo? data = table?.GetField("AuxiliaryData", RuntimeMembers.Any);
+        MethodInfo? getter = data?.FieldType.GetElementType()?.GetMethod("get_IsClassInited", RuntimeMembers.Any, []);
+        return RuntimeMembers.Chain<nint, bool>(data, getter);
     }
 
     private static class Used

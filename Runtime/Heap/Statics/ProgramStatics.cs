@@ -17,16 +17,18 @@ internal sealed class ProgramStatics(HeapWalker walk)
     private StaticMetadata? _metadata;
     private int _loadsOfMetadata;
 
+    // No metadata refers to a dynamic assembly.
     static ProgramStatics() =>
-        AppDomain.CurrentDomain.AssemblyLoad += (_, _) => Interlocked.Increment(ref s_assemblyLoads);
+        AppDomain.CurrentDomain.AssemblyLoad += (_, load) =>
+            Interlocked.Add(ref s_assemblyLoads, load.LoadedAssembly.IsDynamic ? 0 : 1);
 
     /// <summary>False if the runtime does not tell which classes are initialized.</summary>
     public bool CanRead => _initialized is not null;
 
-    /// <summary>The classes of the program and its packages that may have static objects now.</summary>
-    public IEnumerable<Type> FindClasses() =>
+    /// <summary>The classes of some assemblies that may have static objects now.</summary>
+    public IEnumerable<Type> FindClasses(Func<Assembly, bool> includes) =>
         (CanRead ? AppDomain.CurrentDomain.GetAssemblies() : [])
-            .Where(assembly => Assemblies.OriginOf(assembly) == Origin.Program)
+            .Where(includes)
             .SelectMany(assembly => Find(s_classes, assembly, static (metadata, one) => metadata.FindClasses(one)))
             .Where(IsInitialized);
 

@@ -16,7 +16,7 @@ internal sealed class StaticMetadata
     /// <summary>How often it has left something out because an assembly is not loaded.</summary>
     public int Omissions { get; private set; }
 
-    /// <summary>The assembly's own classes, and the generic classes that its code names with all their type arguments.</summary>
+    /// <summary>The assembly's own classes, and the user's generic classes that its code names with all their type arguments.</summary>
     public Type[] FindClasses(Assembly assembly)
     {
         if (_loaded.Open(assembly) is not { Metadata: var metadata } owner)
@@ -26,7 +26,7 @@ internal sealed class StaticMetadata
             .TypeDefinitions.Where(type => metadata.GetTypeDefinition(type).GetGenericParameters().Count == 0)
             .Select(type => (EntityHandle)type);
         IEnumerable<EntityHandle> generic = Enumerable
-            .Range(1, metadata.GetTableRowCount(TableIndex.TypeSpec))
+            .Range(1, IsOfUser(assembly) ? metadata.GetTableRowCount(TableIndex.TypeSpec) : 0)
             .Select(row => (EntityHandle)MetadataTokens.TypeSpecificationHandle(row));
         return [.. own.Concat(generic).Select(type => TryLoad(owner, type)).OfType<Type>()];
     }
@@ -44,6 +44,8 @@ internal sealed class StaticMetadata
             && HeapLayout.HasReferences(field.FieldType)
         );
     }
+
+    private static bool IsOfUser(Assembly assembly) => Assemblies.OriginOf(assembly) is Origin.Program or Origin.Tests;
 
     // The metadata lacks a field that a hot reload has added.
     private static FieldDefinition? DefinitionOf(MetadataReader metadata, FieldInfo field)
@@ -95,7 +97,7 @@ internal sealed class StaticMetadata
             head.IsNil
             || (
                 owner.Resolve(head) is { } defined
-                && !(Assemblies.OriginOf(defined.Owner.Assembly) == Origin.Program && HasStaticObjects(defined))
+                && !((defined.Owner == owner || IsOfUser(defined.Owner.Assembly)) && HasStaticObjects(defined))
             );
         if (hasNoStatics)
             return false;

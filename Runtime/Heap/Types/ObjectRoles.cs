@@ -43,6 +43,7 @@ internal static class ObjectRoles
         new(typeof(Claim), ObjectRole.Stop, EndsWatch: true),
         new(typeof(PartCharges), ObjectRole.Stop, EndsWatch: true),
         new(typeof(RentalTable), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(GrowthMeasurement), ObjectRole.Stop, EndsWatch: true),
         // These lead far beyond one field. The analyzer's WalkStops knows those that can hide payload from a watch.
         new(typeof(Task), ObjectRole.Plain, EndsWatch: true),
         new(typeof(Delegate), ObjectRole.Delegate, EndsWatch: true),

@@ -44,14 +44,35 @@ internal static class TestDoubles
         Assemblies.OriginOf(type) switch
         {
             _ when type.IsArray => null,
+            Origin.Program when IsInMemoryTable(type) => HolderNames.OfClass(type),
+            Origin.Tests when !HolderNames.IsGenerated(type) && !ReplacesForeignType(type) => null,
+            _ => NameOfCodeIn(type),
+        };
+
+    /// <summary>The same for the lambdas and the suspended methods of a class.</summary>
+    public static string? NameOfCodeIn(Type type) =>
+        Assemblies.OriginOf(type) switch
+        {
             Origin.TestLibrary => type.Assembly.GetName().Name!.Split('.')[0],
-            Origin.Tests when HolderNames.IsGenerated(type) || ReplacesForeignType(type) => HolderNames.OfClass(type),
+            Origin.Tests => HolderNames.OfClass(type),
             _ => null,
         };
+
+    /// <summary>A lambda that captures only <c>this</c> has no closure. Its target is the test itself.</summary>
+    public static bool IsTestAsClosure(TypeFacts type, TypeFacts? parent) =>
+        parent?.Role == ObjectRole.Delegate && type is { Origin: Origin.Tests, DoubleName: null };
+
+    /// <summary>Whether a field of a double belongs to a class of the program that it derives from.</summary>
+    public static bool IsInheritedFromProgram(FieldInfo field) =>
+        Assemblies.OriginOf(field.DeclaringType!) == Origin.Program && !IsInMemoryTable(field.DeclaringType!);
 
     /// <summary>Whether the class has code under test. Without such a class, a test has nothing to stand beside.</summary>
     public static bool IsOfProgram(Type type) =>
         ObjectRoles.Lineage(type).Any(one => Assemblies.OriginOf(one) == Origin.Program);
+
+    // The rows of EF Core's in-memory database. A test fails if this name changes.
+    private static bool IsInMemoryTable(Type type) =>
+        type is { Name: "InMemoryTable`1", Namespace: "Microsoft.EntityFrameworkCore.InMemory.Storage.Internal" };
 
     private static bool ReplacesForeignType(Type type) =>
         ObjectRoles

@@ -9,7 +9,8 @@ namespace MemTrace;
 /// <summary>All that walks know about one type. The process has one cache of these, which keeps no assembly loaded. Immutable.</summary>
 internal sealed class TypeFacts : TypeLayout
 {
-    private const int SmallestBuffer = 128;
+    /// <summary>Shorter arrays of bytes are buffers only in a pile.</summary>
+    public const int SmallestBuffer = 128;
 
     private static readonly ConditionalWeakTable<Type, TypeFacts> s_all = [];
 
@@ -19,6 +20,9 @@ internal sealed class TypeFacts : TypeLayout
     // Zero unless the type is a string or an array of numbers.
     private readonly int _numberBytes;
     private readonly bool _endsWatch;
+    private readonly string? _pausedMethod;
+
+    private TypeFacts? _opened;
 
     private TypeFacts(Type type, ObjectRole role)
         : base(type, mayCompile: role != ObjectRole.Stop)
@@ -32,6 +36,8 @@ internal sealed class TypeFacts : TypeLayout
         _numberBytes = element is not null && IsNumber(element) ? HeapLayout.OfField(element) : 0;
         IndexArray = Array.Exists(ReferenceFields, IsBuckets) ? typeof(int[]) : KeyArrayOf(ReferenceFields);
         Ring = RingLayout.Of(type);
+        Links = Neighbors.LinksOf(type);
+        FixedBuffers = FixedBuffers.Of(type, ReferenceFields);
 
         // The task of a suspended method stands for that method.
         Type written = ObjectRoles.StateMachineOf(type) ?? type;
@@ -45,7 +51,26 @@ internal sealed class TypeFacts : TypeLayout
         Holder = role is ObjectRole.Plain or ObjectRole.Pool && !IsLeaf ? HolderClass.Of(type, ReferenceFields) : null;
     }
 
+    /// <summary>Describes a method that has paused under runtime async, as its state machine would be described.</summary>
+    /// <param name="paused">Reads its objects.</param>
+    /// <param name="method">Null for the objects that join such a method to what it waits for.</param>
+    public TypeFacts(PausedMethods paused, MethodBase? method)
+        : base(paused.Read, paused.BytesOf)
+    {
+        (Type, Role, Origin, _endsWatch) = (paused.BaseClass, ObjectRole.Waiters, Origin.Library, true);
+        if (method?.DeclaringType is not { } owner)
+            return;
+
+        _pausedMethod = HolderNames.OfAwait(owner, method.Name);
+        (Origin, IsOfProgram) = (Assemblies.OriginOf(owner), Assemblies.OriginOf(owner) == Origin.Program);
+        DoubleName = TestDoubles.NameOfCodeIn(owner);
+        if (Assemblies.IsOwn(owner))
+            (Role, AwaitName) = (ObjectRole.Await, _pausedMethod);
+    }
+
     public Type Type { get; }
+
+    public ObjectKind Kind => new(Type, _pausedMethod);
 
     public ObjectRole Role { get; }
 
@@ -59,6 +84,15 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <inheritdoc cref="RingLayout.Of"/>
     public RingLayout? Ring { get; }
+
+    /// <inheritdoc cref="Neighbors.LinksOf"/>
+    public FollowedLink[] Links { get; } = [];
+
+    /// <summary>For a type at which walks stop, the facts with which its objects can be read all the same.</summary>
+    public TypeFacts Opened => _opened ??= new(Type, ObjectRole.Plain);
+
+    /// <inheritdoc cref="FixedBuffers.Of"/>
+    public FixedBuffers? FixedBuffers { get; }
 
     /// <summary>Whether it is a service of the framework. Its memory caches are, and its collections are not.</summary>
     public bool IsService { get; }
@@ -100,7 +134,7 @@ internal sealed class TypeFacts : TypeLayout
     /// <summary>Whether the walk of a watched field stops at this object. A finished task leads only to its outcome.</summary>
     public bool EndsWatch(object value) => _endsWatch && value is not Task { IsCompleted: true };
 
-    /// <summary>The bytes of its content if the object is a buffer, and otherwise zero.</summary>
+    /// <summary>The bytes of its content if the object is a buffer or an array of bytes, and otherwise zero.</summary>
     /// <param name="value">An object of this type.</param>
     /// <param name="parent">The type of the object that has it, if that is known.</param>
     public long BufferBytesOf(object value, TypeFacts? parent = null)
@@ -109,7 +143,7 @@ internal sealed class TypeFacts : TypeLayout
             return 0;
 
         long bytes = _numberBytes * (value is string text ? text.Length : ((Array)value).LongLength);
-        return bytes >= SmallestBuffer ? bytes : 0;
+        return bytes >= SmallestBuffer || ReferenceEquals(Type, typeof(byte[])) ? bytes : 0;
     }
 
     private static bool IsNumber(Type type) =>

@@ -115,11 +115,14 @@ internal sealed class HeapWalker(WalkOptions options, WalkScratch scratch)
     }
 
     /// <summary>Null if nothing is pending, or the walk may not go on.</summary>
-    public object? Pop()
+    public object? Pop() => TryStep() && !_pending.IsEmpty ? _pending.Pop() : null;
+
+    /// <summary>Whether the walk may read one more object. A policy with a queue of its own asks in place of <see cref="Pop"/>.</summary>
+    public bool TryStep()
     {
         if (--_stepsToCheck == 0)
             Check();
-        return !_pending.IsEmpty && MayGoOn ? _pending.Pop() : null;
+        return MayGoOn;
     }
 
     /// <inheritdoc cref="WalkStack.Read"/>

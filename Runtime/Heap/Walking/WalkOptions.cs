@@ -14,6 +14,9 @@ internal sealed record WalkOptions
     /// <summary>Tests replace it to stand for a runtime that cannot be asked.</summary>
     public Func<InitializedClasses?> FindInitializedClasses { get; init; } = static () => InitializedClasses.OfRuntime;
 
-    /// <summary>Replaces <see cref="object.GetType"/> in tests. That throws for the paused async methods of .NET 11 itself.</summary>
+    /// <summary>Tests replace it to stand for a runtime with another format.</summary>
+    public Func<PausedMethods?> FindPausedMethods { get; init; } = static () => PausedMethods.OfRuntime;
+
+    /// <summary>Replaces <see cref="object.GetType"/> in tests, which act in the middle of a walk that way.</summary>
     public Func<object, Type>? ReadType { get; init; }
 }

@@ -7,10 +7,16 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class CountHistory
 {
+    // The key of a reading that follows no run.
+    private const int AfterPause = -1;
+
     private readonly MemoryTrace[] _tops;
     private readonly Registration<long>[] _gauges;
-    private readonly HashSet<MemoryTrace> _nodes = [];
-    private readonly Dictionary<int, Dictionary<MemoryTrace, long>> _readings = [];
+
+    // The position of each node in a reading.
+    private readonly Dictionary<MemoryTrace, int> _nodes;
+    private readonly HashSet<MemoryTrace> _restless = [];
+    private readonly Dictionary<int, long[]> _readings = [];
     private readonly Dictionary<int, long[]> _gaugeReadings = [];
 
     /// <param name="tops">The measured node, and the roots of other trees that count for the same program.</param>
@@ -18,14 +24,16 @@ internal sealed class CountHistory
     public CountHistory(MemoryTrace[] tops, Registration<long>[] gauges)
     {
         (_tops, _gauges) = (tops, gauges);
-        Array.ForEach(tops, AddNodes);
-        _nodes.UnionWith(gauges.Select(gauge => gauge.Node));
+        _nodes = tops.SelectMany(top => top.Subtree())
+            .Union(gauges.Select(gauge => gauge.Node))
+            .Select((node, position) => (node, position))
+            .ToDictionary();
     }
 
     /// <summary>Reads all counts, after so many runs.</summary>
     public void Read(int runs)
     {
-        Dictionary<MemoryTrace, long> counts = _readings[runs] = _nodes.ToDictionary(node => node, _ => 0L);
+        long[] counts = _readings[runs] = new long[_nodes.Count];
         MemoryTrace[] ownCaches = [.. _tops.SelectMany(HostTraces.TracedCachesOf).Select(cache => cache.Node)];
         foreach (MemoryTrace top in _tops)
             ReadNode(top, top, counts, ownCaches);
@@ -57,37 +65,42 @@ internal sealed class CountHistory
 
     /// <summary>The nodes whose counts rise or fall steadily between these readings.</summary>
     public MovingCount[] FindMoving(int[] runs) =>
-        [.. _nodes.Select(node => new MovingCount(node, SumOf([node], runs))).Where(count => count.Bytes.IsSteady)];
+        [.. Between(runs).Where(count => count.Bytes.IsSteady && !_restless.Contains(count.Node))];
+
+    public IEnumerable<MovingCount> Between(int[] runs) =>
+        _nodes.Keys.Select(node => new MovingCount(node, SumOf([node], runs)));
+
+    /// <summary>Leaves out the counts that have moved at least half as far since these readings, without any work. Another test moves those.</summary>
+    public void LeaveOutRestless(int[] runs)
+    {
+        Read(AfterPause);
+        foreach ((MemoryTrace node, Series bytes) in FindMoving(runs))
+        {
+            double sinceLast = (double)_readings[AfterPause][_nodes[node]] - _readings[runs[^1]][_nodes[node]];
+            if (sinceLast / (bytes.MeanPace * (runs[^1] - runs[0])) >= 0.5)
+                _restless.Add(node);
+        }
+    }
 
     public Series SumOf(MemoryTrace[] nodes, int[] runs) =>
         new(
             runs,
-            Array.ConvertAll(runs, at => nodes.Aggregate(0L, (sum, node) => Saturating.Add(sum, _readings[at][node])))
+            Array.ConvertAll(runs, at =>
+                nodes.Aggregate(0L, (sum, node) => Saturating.Add(sum, _readings[at][_nodes[node]]))
+            )
         );
 
-    private static void Add(Dictionary<MemoryTrace, long> counts, MemoryTrace node, long bytes) =>
-        counts[node] = Saturating.Add(counts[node], bytes);
+    private void Add(long[] counts, MemoryTrace node, long bytes) =>
+        counts[_nodes[node]] = Saturating.Add(counts[_nodes[node]], bytes);
 
-    private static void ReadNode(
-        MemoryTrace node,
-        MemoryTrace above,
-        Dictionary<MemoryTrace, long> counts,
-        MemoryTrace[] skipped
-    )
+    private void ReadNode(MemoryTrace node, MemoryTrace above, long[] counts, MemoryTrace[] skipped)
     {
-        MemoryTrace known = counts.ContainsKey(node) ? node : above;
+        MemoryTrace known = _nodes.ContainsKey(node) ? node : above;
         Add(counts, known, TraceCount.UnmeasuredBytesOf(node.GetStatistics(includeDescendants: false)));
         foreach (MemoryTrace child in node.GetChildren().Except(skipped))
             ReadNode(child, known, counts, skipped);
     }
-
-    private void AddNodes(MemoryTrace node)
-    {
-        _nodes.Add(node);
-        foreach (MemoryTrace child in node.GetChildren())
-            AddNodes(child);
-    }
 }
 
-/// <summary>A node whose own count rises or falls steadily.</summary>
+/// <summary>A node, and its own count at some readings.</summary>
 internal readonly record struct MovingCount(MemoryTrace Node, Series Bytes);

@@ -8,11 +8,14 @@ internal sealed record Drift(double BytesPerRun, string[] Paths, string[] GaugeO
 {
     private static readonly Drift s_none = new(0, [], []);
 
+    /// <summary>By how much the count had risen when a limit stopped it. Zero if it still drifts.</summary>
+    public double FilledBytes { get; init; }
+
     /// <param name="counts">The counts.</param>
     /// <param name="runs">The readings that are judged. They span the last interval of the rows.</param>
-    /// <param name="rows">The recounts.</param>
-    /// <param name="holders">The rows that grow.</param>
-    public static Drift Find(CountHistory counts, int[] runs, RowHistory rows, GrowingHolder[] holders)
+    /// <param name="rows">The censuses.</param>
+    /// <param name="growing">What may grow with the work.</param>
+    public static Drift Find(CountHistory counts, int[] runs, RowHistory rows, IReadOnlySet<CensusKey> growing)
     {
         MovingCount[] moving = counts.FindMoving(runs);
         (Drift rise, Drift fall) = (FindIn(direction: 1), FindIn(direction: -1));
@@ -32,7 +35,7 @@ internal sealed record Drift(double BytesPerRun, string[] Paths, string[] GaugeO
                 return s_none;
 
             Series count = counts.SumOf([.. suspects.Select(one => one.Node)], rows.Runs);
-            double unexplained = Math.Max(0, direction * count.LastPace - rows.Explain(count));
+            double unexplained = Math.Max(0, direction * count.LastPace - rows.Explain(count, growing));
             return new(
                 direction * unexplained,
                 [.. suspects.OrderByDescending(one => direction * BeyondItsRow(one)).Select(one => one.Node.Path)],
@@ -46,7 +49,8 @@ internal sealed record Drift(double BytesPerRun, string[] Paths, string[] GaugeO
 
         // A node may be named for the field that it counts.
         double BeyondItsRow(MovingCount count) =>
-            count.Bytes.MeanPace - (Array.Find(holders, row => row.Name == count.Node.Name)?.BytesPerRun ?? 0);
+            count.Bytes.MeanPace
+            - rows.FindGrowth().Where(type => type.Key.Row == count.Node.Name).Sum(type => type.Growth.BytesPerRun);
     }
 
     // The exact count of values that vary in size can go one way by chance. Its pace then varies too, and those values have gone with it.

@@ -13,7 +13,7 @@ public sealed class GrowingHolder
         BytesPerRun = Types.Sum(type => type.BytesPerRun);
     }
 
-    /// <inheritdoc cref="RecountedHolder.Name"/>
+    /// <summary>A name as in <see cref="RecountedHolder.Name"/>, or a static field, <c>timers</c>, <c>loaded assemblies</c> or <c>the rest of the heap</c>.</summary>
     public string Name { get; }
 
     /// <summary>By how many bytes it has grown with each run, in the second half of the runs.</summary>
@@ -24,6 +24,12 @@ public sealed class GrowingHolder
 
     /// <inheritdoc cref="RecountedHolder.Fields"/>
     internal string[] Fields { get; init; } = [];
+
+    /// <inheritdoc cref="LeakTrails.FindPath"/>
+    internal string Path { get; init; } = "";
+
+    /// <inheritdoc cref="LeakTrails.FindCallbacks"/>
+    internal string[] Callbacks { get; init; } = [];
 
     /// <summary>A sentence with the name, the bytes and the types.</summary>
     public override string ToString() => GrowthMessage.Describe(this);

@@ -10,7 +10,16 @@ internal static class GrowthMessage
     public static IEnumerable<string> ForRows(GrowingHolder[] rows, int runs)
     {
         foreach (GrowingHolder row in rows)
+        {
             yield return Describe(row);
+            if (row.Name == HolderNames.RestOfHeap)
+                yield return "  Kept by: something that no walk reads, such as a handle or a thread-static field. 'memtrace measure' shows it.";
+            if (row.Path != "")
+                yield return $"  Kept by: {row.Path}";
+            if (row.Callbacks is not [])
+                yield return $"  Callbacks: {Join(", ", row.Callbacks)}";
+        }
+
         if (rows.Length > 0)
             yield return $"If {(rows.Length == 1 ? "it" : "one")} has a limit that {Format(runs)} runs do not reach, pass its name to Without.";
     }
@@ -19,7 +28,9 @@ internal static class GrowthMessage
     {
         string count = $"The count of {Join(" or ", [.. drift.Paths.Select(path => $"'{path}'")])}";
         string amount = $"by {Format(Math.Abs(drift.BytesPerRun))} bytes with each run";
-        if (drift.BytesPerRun > 0)
+        if (drift.FilledBytes > 0)
+            yield return $"{count} has risen by {Format(drift.FilledBytes)} bytes that the roots do not hold, until a limit refused a request. A release is lost.";
+        else if (drift.BytesPerRun > 0)
             yield return $"{count} rises {amount}, beyond what the roots hold. A release is lost.";
         if (drift.BytesPerRun < 0)
             yield return $"{count} falls {amount}, beyond what the roots drop. A release is repeated.";
@@ -32,7 +43,8 @@ internal static class GrowthMessage
         // New objects need a longer array to hold them. That is worth a word only if it is most of the growth.
         bool hasNewObjects = row.Types.Where(IsNew).Sum(type => type.BytesPerRun) > row.BytesPerRun / 2;
         string[] types = [.. row.Types.Where(type => !hasNewObjects || IsNew(type)).Select(type => type.ToString())];
-        return $"{row.Name} grows by {Format(row.BytesPerRun)} bytes with each run: {Join(", ", types)}.";
+        string growth = $"{row.Name} grows by {Format(row.BytesPerRun)} bytes with each run";
+        return row.Name == HolderNames.RestOfHeap ? $"{growth}." : $"{growth}: {Join(", ", types)}.";
 
         static bool IsNew(GrowingType type) => type.CountPerRun > 0;
     }

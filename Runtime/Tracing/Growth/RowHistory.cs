@@ -1,62 +1,131 @@
 namespace MemTrace;
 
-/// <summary>The recounts of one measurement, and how their rows have changed. Not thread-safe.</summary>
-/// <param name="runs">After how many runs each recount is taken.</param>
-internal sealed class RowHistory(int[] runs)
+/// <summary>The censuses of one measurement, and which objects may still be growing. Not thread-safe.</summary>
+internal sealed class RowHistory
 {
-    private readonly List<ExactRecount> _recounts = [];
+    private const int JudgedStops = 4;
 
-    public int[] Runs => runs;
+    // Half of what the slowest growth that is reported adds with each run.
+    private const double SuspectBytesPerRun = 0.5;
 
-    public ExactRecount Last => _recounts[^1];
+    // The rest of the heap has the noise of the whole process. This is still less than any object.
+    private const double SuspectBytesPerRunInRest = 20;
 
-    /// <summary>The first walk that has missed a part, or else the last one.</summary>
-    public HeldMemory WorstWalk => (_recounts.Find(one => one.Held.Failure is not null) ?? Last).Held;
+    private readonly List<Stop> _stops = [];
 
-    public void Add(ExactRecount recount) => _recounts.Add(recount);
+    /// <summary>After how many runs the censuses that are judged were taken.</summary>
+    public int[] Runs => [.. Judged.Select(stop => stop.Runs)];
 
-    /// <summary>Whether some objects have risen in every interval so far.</summary>
-    public bool MayGrow() => CollectByRow().Any(type => type.Rises);
+    public Census Last => _stops[^1].Census;
 
-    /// <summary>The rows that grow steadily, fastest first.</summary>
-    public GrowingHolder[] FindGrowth() =>
+    /// <summary>The objects that have risen in every interval, or by one for each run in the last two.</summary>
+    public IReadOnlySet<CensusKey> Suspects => _stops[^1].Suspects!;
+
+    private IEnumerable<Stop> Judged => _stops.TakeLast(JudgedStops);
+
+    /// <summary>Takes a census, in place of the last one if no work has run since.</summary>
+    /// <remarks>A walk that meets a change can miss a part of a collection. So it takes two walks to slow a suspect down.</remarks>
+    public void Observe(int runs, Func<Census> take)
+    {
+        _stops.RemoveAll(stop => stop.Runs == runs);
+        _stops.Add(new(runs, take()));
+        if (_stops.Count == 1)
+            return;
+
+        IReadOnlyCollection<CensusKey> earlier = (IReadOnlyCollection<CensusKey>?)_stops[^2].Suspects
+            ?? _stops[^2].Census.Figures.Keys;
+        if (earlier.Where(HasSlowedDown).ToArray() is [_, ..] doubtful)
+        {
+            Census again = take();
+            foreach (CensusKey key in doubtful.Where(key => again[key].Bytes > Last[key].Bytes))
+                Last.Figures[key] = again[key];
+        }
+
+        _stops[^1].Suspects = [.. Last.Figures.Keys.Where(IsSuspect)];
+    }
+
+    /// <summary>The suspects that grow steadily.</summary>
+    public TypeHistory[] FindGrowth() =>
         [
-            .. from history in CollectByRow()
-            let type = history.FindGrowth()
-            where type is not null
-            group type by history.Row into row
-            let holder = new GrowingHolder(row.Key, row) { Fields = FieldsOf(row.Key) }
-            orderby holder.BytesPerRun descending
-            select holder,
+            .. Suspects
+                .Select(key => HistoryOf(key, census => census[key]))
+                .Where(type => type.Grows && !IsRoundingOfOthers(type)),
         ];
 
     /// <summary>The bytes for each run by which the rows explain the last interval of a count.</summary>
-    /// <inheritdoc cref="TypeHistory.Explain" path="/param"/>
-    public double Explain(Series count)
+    /// <param name="count">The count at each census. It changes in the last interval.</param>
+    /// <param name="growing">What may grow with the work. Other tests' objects must hide no lost release.</param>
+    public double Explain(Series count, IReadOnlySet<CensusKey> growing)
     {
-        // One row can grow while another shrinks. And an object that two rows share can go from one to the other.
-        return Math.Max(Sum(entry => entry), Sum(entry => entry with { Row = "all rows" }));
+        CensusKey[] keys =
+        [
+            .. CountableKeys()
+                .Where(key => !key.IsShared || growing.Contains(key) || CountableOf([key]).Follows(count)),
+        ];
 
-        double Sum(Func<CensusEntry, CensusEntry> place) => CollectCountable(place).Sum(type => type.Explain(count));
+        // One row can grow while another shrinks. And an object that two rows share can go from one to the other.
+        return Math.Max(
+            keys.Sum(key => CountableOf([key]).Explain(count)),
+            keys.GroupBy(key => key.Type).Sum(same => CountableOf([.. same]).Explain(count))
+        );
     }
 
-    /// <summary>The largest <see cref="TypeHistory.LastPaceIn"/> of any objects, steady or not.</summary>
+    /// <summary>The largest <see cref="TypeHistory.LastPaceIn"/> of any objects of the test's own roots, steady or not.</summary>
     public double FindFastest(int direction) =>
-        CollectCountable(entry => entry).Select(type => type.LastPaceIn(direction)).DefaultIfEmpty().Max();
+        CountableKeys()
+            .Where(key => !key.IsShared)
+            .Select(key => CountableOf([key]).LastPaceIn(direction))
+            .DefaultIfEmpty()
+            .Max();
 
-    private string[] FieldsOf(string row) =>
-        [.. Last.Census.Where(entry => entry.Row == row).Select(entry => entry.Field).OfType<string>().Distinct()];
+    // The size of an object is computed without the padding between its fields, which thus lands in the rest of the heap.
+    private bool IsRoundingOfOthers(TypeHistory type) =>
+        type.Key == CensusKey.Rest
+        && 4 * type.LastPaceIn(1) < PaceOf(stop: ^1, census => census.WalkedBytes - census.RecordBytes);
 
-    // The counts leave out watches and entry caches, so their bytes explain nothing.
-    private IReadOnlyCollection<TypeHistory> CollectCountable(Func<CensusEntry, CensusEntry> place) =>
-        Collect(census =>
-            census
-                .Where(entry => !HolderNames.IsExact(entry.Row))
-                .Select(entry => place(entry with { Bytes = entry.Bytes - entry.WatchedBytes }))
+    private bool HasSlowedDown(CensusKey key) =>
+        BytesPaceOf(key, stop: ^1) < (_stops.Count > 2 ? BytesPaceOf(key, stop: ^2) / 2 : 0);
+
+    private bool IsSuspect(CensusKey key) =>
+        BytesPaceOf(key, stop: ^1) >= (key == CensusKey.Rest ? SuspectBytesPerRunInRest : SuspectBytesPerRun)
+        && (
+            _stops[^2].Suspects?.Contains(key) != false
+            || (LeavesAnObjectEachRun(key, stop: ^1) && LeavesAnObjectEachRun(key, stop: ^2))
         );
 
-    private IReadOnlyCollection<TypeHistory> CollectByRow() => Collect(census => census);
+    private bool LeavesAnObjectEachRun(CensusKey key, Index stop) =>
+        key == CensusKey.Rest
+            ? BytesPaceOf(key, stop) >= SuspectBytesPerRunInRest
+            : PaceOf(stop, census => census[key].Count) >= 1;
 
-    private IReadOnlyCollection<TypeHistory> Collect(Func<IEnumerable<CensusEntry>, IEnumerable<CensusEntry>> adapt) =>
-        TypeHistory.Collect(runs[.._recounts.Count], [.. _recounts.Select(one => adapt(one.Census))]);
+    private double BytesPaceOf(CensusKey key, Index stop) =>
+        Math.Max(PaceOf(stop, census => census[key].Bytes), PaceOf(stop, census => census[key].UsedBytes));
+
+    private double PaceOf(Index stop, Func<Census, long> figure)
+    {
+        (Stop before, Stop after) = (_stops[stop.GetOffset(_stops.Count) - 1], _stops[stop]);
+        return (double)(figure(after.Census) - figure(before.Census)) / (after.Runs - before.Runs);
+    }
+
+    // The counts leave out watches and entry caches, so their bytes explain nothing.
+    private IEnumerable<CensusKey> CountableKeys() =>
+        Judged
+            .SelectMany(stop => stop.Census.Figures.Keys)
+            .Distinct()
+            .Where(key => !HolderNames.IsExact(key.Row) && key != CensusKey.Rest);
+
+    private TypeHistory CountableOf(CensusKey[] keys) => HistoryOf(keys[0], census =>
+        {
+            CensusFigures sum = keys.Aggregate(default(CensusFigures), (all, key) => all + census[key]);
+            return sum with { Bytes = sum.Bytes - sum.WatchedBytes };
+        });
+
+    private TypeHistory HistoryOf(CensusKey key, Func<Census, CensusFigures> read) =>
+        new(key, Runs, [.. Judged.Select(stop => read(stop.Census))]);
+
+    private sealed record Stop(int Runs, Census Census)
+    {
+        /// <summary>Null at the first stop, where everything is one.</summary>
+        public HashSet<CensusKey>? Suspects { get; set; }
+    }
 }

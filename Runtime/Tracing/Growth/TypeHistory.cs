@@ -1,26 +1,36 @@
 namespace MemTrace;
 
-/// <summary>The objects of one type in one row, at each recount of a measurement. Not thread-safe.</summary>
+/// <summary>The objects of one type in one row, at some censuses of a measurement. Immutable.</summary>
 /// <remarks>Types are judged one by one, so a pool that varies hides no leak beside it, and lends it no growth.</remarks>
-internal sealed class TypeHistory(string row, Type type, int[] runs)
+/// <param name="key">Which objects those are.</param>
+/// <param name="runs">After how many runs each census was taken.</param>
+/// <param name="figures">One for each.</param>
+internal sealed class TypeHistory(CensusKey key, int[] runs, CensusFigures[] figures)
 {
-    private readonly long[] _counts = new long[runs.Length];
-    private readonly long[] _bytes = new long[runs.Length];
-    private readonly long[] _usedBytes = new long[runs.Length];
+    public CensusKey Key => key;
 
-    public string Row => row;
+    /// <summary>The rest of the heap also has what warms up, so only a <see cref="Trial"/> can judge its pace.</summary>
+    public bool Grows => key == CensusKey.Rest || PilesUp || GetsLonger;
 
-    /// <summary>Whether it has risen in every interval so far.</summary>
-    public bool Rises => Bytes.Rises || UsedBytes.Rises;
+    public bool PilesUp => Counts.Rises && (LeavesAnObjectEachRun || RisesEvenly(Bytes));
 
-    private Series Counts => new(runs, _counts);
+    public bool IsEven => Growing.IsEven;
 
-    private Series Bytes => new(runs, _bytes);
+    public bool IsLinear => Growing.IsLinear;
+
+    public bool IsDoublingArray => !PilesUp && !HasMoreElements && Bytes.HasDoublingSteps;
+
+    /// <summary>What one run adds, if it <see cref="Grows"/>.</summary>
+    public GrowingType Growth => new(key.Type.Name, PilesUp ? Counts.LastPace : 0, Growing.LastPace);
+
+    private Series Counts { get; } = new(runs, Array.ConvertAll(figures, one => one.Count));
+
+    private Series Bytes { get; } = new(runs, Array.ConvertAll(figures, one => one.Bytes));
 
     /// <summary>Without the spare capacity of collections.</summary>
-    private Series UsedBytes => new(runs, _usedBytes);
+    private Series UsedBytes { get; } = new(runs, Array.ConvertAll(figures, one => one.UsedBytes));
 
-    private bool PilesUp => Counts.Rises && (LeavesAnObjectEachRun || RisesEvenly(Bytes));
+    private Series Growing => PilesUp ? Bytes : UsedBytes;
 
     // That many objects are no accident. Their pace may be uneven, as beside a cache of the same type that fills up.
     private bool LeavesAnObjectEachRun => Counts.Paces.Min() >= 1 && Bytes.LastPace > 0;
@@ -34,43 +44,18 @@ internal sealed class TypeHistory(string row, Type type, int[] runs)
 
     private bool Drains => Counts.LastPace < 0 && Counts.IsEven;
 
-    /// <param name="runs">After how many runs each census was taken.</param>
-    /// <param name="censuses">One for each.</param>
-    public static IReadOnlyCollection<TypeHistory> Collect(int[] runs, IEnumerable<CensusEntry>[] censuses)
-    {
-        Dictionary<(string, Type), TypeHistory> all = [];
-        for (int at = 0; at < censuses.Length; at++)
-        {
-            foreach (CensusEntry entry in censuses[at])
-            {
-                if (!all.TryGetValue((entry.Row, entry.Type), out TypeHistory? history))
-                    all.Add((entry.Row, entry.Type), history = new(entry.Row, entry.Type, runs));
-                history._counts[at] += entry.Count;
-                history._bytes[at] += entry.Bytes;
-                history._usedBytes[at] += entry.Bytes - entry.SpareBytes;
-            }
-        }
-
-        return all.Values;
-    }
-
-    /// <summary>Null unless it grows steadily.</summary>
-    public GrowingType? FindGrowth() =>
-        PilesUp ? new(HolderNames.OfType(type), Counts.LastPace, Bytes.LastPace)
-        : GetsLonger ? new(HolderNames.OfType(type), countPerRun: 0, UsedBytes.LastPace)
-        : null;
-
     /// <summary>The bytes for each run that it has gained in the last interval, or lost if the direction is -1.</summary>
     public double LastPaceIn(int direction) => Math.Max(direction * Bytes.LastPace, direction * UsedBytes.LastPace);
 
+    /// <summary>Whether it changes in proportion to a count, which must change in the last interval.</summary>
+    public bool Follows(Series count) => Bytes.Follows(count) || UsedBytes.Follows(count);
+
     /// <summary>The bytes for each run by which these objects explain the last interval of a count. Objects that only vary explain nothing.</summary>
-    /// <param name="count">The count at each recount. It changes in the last interval.</param>
+    /// <param name="count">The count at each census. It changes in the last interval.</param>
     public double Explain(Series count)
     {
         double pace = LastPaceIn(Math.Sign(count.LastPace));
-        return pace > 0 && (PilesUp || GetsLonger || Drains || Bytes.Follows(count) || UsedBytes.Follows(count))
-            ? pace
-            : 0;
+        return pace > 0 && (Grows || Drains || Follows(count)) ? pace : 0;
     }
 
     private static bool RisesEvenly(Series bytes) => bytes.LastPace >= 1 && bytes.IsEven;

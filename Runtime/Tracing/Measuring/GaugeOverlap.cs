@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>Takes from the watches of one reading what the gauge of a field counts too. Not thread-safe.</summary>
+/// <summary>Takes from the watches of one reading what the gauge of a field counts too, or <c>Add</c> on a node that is named for it. Not thread-safe.</summary>
 /// <remarks>
 /// A gauge may count all of its field, or only what no cache has. So it first stands for the bytes that no watch reaches, and only
 /// its excess is taken from watches. The gauge itself keeps its figure, so the total follows it between readings.
@@ -22,7 +22,9 @@ internal sealed class GaugeOverlap(
         bool hasChargedField = Array.Exists(fields, one =>
             one is { Value: not null, Kind: not WatchKind.CountedCache }
         );
-        List<Gauge> gauges = hasChargedField ? FindGaugesOfFields(registrations, reader) : [];
+        List<Gauge> gauges = hasChargedField
+            ? [.. FindGaugesOfFields(registrations, reader), .. FindAddedToFields(reader)]
+            : [];
         if (gauges.Count == 0)
             return walk(fields);
 
@@ -62,6 +64,36 @@ internal sealed class GaugeOverlap(
         return gauges;
     }
 
+    // Add has no owner, so it stands for the field of each owner that has a watch on its node.
+    private IEnumerable<Gauge> FindAddedToFields(GaugedFields reader)
+    {
+        Dictionary<MemoryTrace, List<int>?> watchesOfNode = [];
+        for (int at = 0; at < fields.Length; at++)
+        {
+            MemoryTrace node = watches[at].OriginalNode;
+            if (!watchesOfNode.TryGetValue(node, out List<int>? same))
+                watchesOfNode.Add(
+                    node,
+                    same = GaugedFields.MayNameAField(node.Name) && node.OwnAddedBytes > 0 ? [] : null
+                );
+            if (same is not null && IsOfNamedField(fields[at], node.Name, reader))
+                same.Add(at);
+        }
+
+        return from node in watchesOfNode
+            where node.Value is [_, ..]
+            let field = GaugedField.Of([.. node.Value!.Select(at => fields[at].Value)])
+            select new Gauge(watches[node.Value![0]].Node, Owner: null, field.Value)
+            {
+                Excess = node.Key.OwnAddedBytes,
+            };
+    }
+
+    // A watch in an initializer has only its collection, so the name of its node must do.
+    private static bool IsOfNamedField(WatchedField field, string name, GaugedFields reader) =>
+        field is { Owner: { } owner, Value: { } value, Kind: not WatchKind.CountedCache }
+        && (owner == value || reader.Find(owner, name) is not null);
+
     private Sample[] WalkWith(List<Gauge> gauges, WatchKind kind)
     {
         WatchedField[] all =
@@ -79,6 +111,10 @@ internal sealed class GaugeOverlap(
     // One owner's gauge and watch on one node count as the larger of the two.
     private void TakeFromOwnWatches(List<Gauge> gauges, Sample[] samples)
     {
+        var added = gauges
+            .Where(gauge => gauge.Owner is null)
+            .DistinctBy(gauge => gauge.Node)
+            .ToDictionary(gauge => gauge.Node);
         ILookup<object?, Gauge> ofOwner = gauges.ToLookup<Gauge, object?>(
             gauge => gauge.Owner,
             ReferenceEqualityComparer.Instance
@@ -86,11 +122,16 @@ internal sealed class GaugeOverlap(
         for (int at = 0; at < fields.Length; at++)
         {
             foreach (Gauge gauge in ofOwner[fields[at].Owner])
-            {
-                long bytes = gauge.Node == watches[at].Node ? Math.Min(gauge.Excess, samples[at].Bytes) : 0;
-                samples[at] = Less(samples[at], bytes);
-                gauge.Excess -= bytes;
-            }
+                Take(gauge, at);
+            if (added.TryGetValue(watches[at].Node, out Gauge? ofNode))
+                Take(ofNode, at);
+        }
+
+        void Take(Gauge gauge, int at)
+        {
+            long bytes = gauge.Node == watches[at].Node ? Math.Min(gauge.Excess, samples[at].Bytes) : 0;
+            samples[at] = Less(samples[at], bytes);
+            gauge.Excess -= bytes;
         }
     }
 
@@ -106,7 +147,8 @@ internal sealed class GaugeOverlap(
         long SharedBytesAt(int at) => Math.Max(0, samples[at].Bytes - unshared[at].Bytes);
     }
 
-    private sealed record Gauge(MemoryTrace Node, object Owner, object? Value)
+    /// <summary>The bytes from <c>Add</c> are one without an owner.</summary>
+    private sealed record Gauge(MemoryTrace Node, object? Owner, object? Value)
     {
         /// <summary>The part of its figure that no bytes have been found for.</summary>
         public long Excess { get; set; }

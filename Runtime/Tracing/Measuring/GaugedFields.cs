@@ -11,6 +11,13 @@ internal sealed class GaugedFields(Func<Type, StaticRoot> readStatics)
     public GaugedField? Find(object owner, string name) =>
         owner is Type type ? FindStatic(type, name) : FindOfInstance(owner, name);
 
+    /// <summary>Whether a name has the form of a field's, with a class that begins with a capital.</summary>
+    public static bool MayNameAField(string name) =>
+        name.Split('.') is [[var first, ..], [_, ..]] && char.IsUpper(first);
+
+    /// <summary>Whether the objects of a class have such a field.</summary>
+    public bool Has(Type type, string name) => Locate(type, name) is not null;
+
     private static bool MayHave(Type type, string name) =>
         ObjectRoles.Lineage(type).Any(one => HolderNames.IsOfClass(name, HolderNames.OfClass(one)));
 
@@ -32,6 +39,13 @@ internal sealed class GaugedFields(Func<Type, StaticRoot> readStatics)
         }
     }
 
+    private (TypeFacts Type, int Position)? Locate(Type type, string name)
+    {
+        if (!_fields.TryGetValue((type, name), out (TypeFacts Type, int Position)? known))
+            _fields.Add((type, name), known = Describe(type, name));
+        return known;
+    }
+
     private GaugedField? FindStatic(Type type, string name) =>
         MayHave(type, name) && Array.Find(readStatics(type).Fields, one => one.Name == name) is (not null, var value)
             ? new(value)
@@ -39,17 +53,17 @@ internal sealed class GaugedFields(Func<Type, StaticRoot> readStatics)
 
     private GaugedField? FindOfInstance(object owner, string name)
     {
-        if (!_fields.TryGetValue((owner.GetType(), name), out (TypeFacts Type, int Position)? known))
-            _fields.Add((owner.GetType(), name), known = Describe(owner.GetType(), name));
-        if (known is not var (type, position))
+        if (Locate(owner.GetType(), name) is not var (type, position))
             return null;
 
         _values.Read(owner, type);
-        object[] values = [.. _values.Where(one => one.Field == position).Select(one => one.Value)];
-        return new(values.Length > 1 ? values : values.FirstOrDefault());
+        return GaugedField.Of([.. _values.Where(one => one.Field == position).Select(one => one.Value)]);
     }
 }
 
 /// <summary>The field of a gauge.</summary>
-/// <param name="Value">What it has now. For a struct with several references, that is an array of them.</param>
-internal sealed record GaugedField(object? Value);
+/// <param name="Value">What it has now. For a struct with several references, or for the field of several objects, that is an array of them.</param>
+internal sealed record GaugedField(object? Value)
+{
+    public static GaugedField Of(object?[] values) => new(values.Length > 1 ? values : values.FirstOrDefault());
+}

@@ -2,7 +2,7 @@ namespace MemTrace;
 
 /// <summary>A recount in a test. Unlike a reading, it never gives up, and it finds out which count covers which bytes.</summary>
 /// <param name="Held">What the roots hold.</param>
-/// <param name="Counted">What the node and the hosts count. The gauges are not among the covering bytes.</param>
+/// <param name="Counted">What the node and the hosts count. The counts in <paramref name="Gauges"/> are not among the covering bytes.</param>
 /// <param name="Gauges">What those cover.</param>
 /// <param name="OwnGauges">The gauges that belong to no other test.</param>
 /// <param name="Hosts">If the node is the default trace, the roots of the hosts that the walk has reached.</param>
@@ -13,19 +13,40 @@ internal sealed record ExactRecount(
     GaugeFindings Gauges,
     Registration<long>[] OwnGauges,
     MemoryTrace[] Hosts,
-    IReadOnlyList<CensusEntry> Census
+    Census Census
 )
 {
-    public static ExactRecount Take(MemoryTrace node, object[] roots, bool takesCensus = false)
+    public static ExactRecount Take(MemoryTrace node, object[] roots, CensusRequest? census = null)
     {
         TreeSamplers? samplers = node.EnsureTree().Samplers;
         samplers?.Measure(isExact: true);
         var walker = new HeapWalker(node.EnsureTree().WalkOptions);
         object[] resolved = Array.ConvertAll(roots, StaticRoot.Resolve);
-        HashSet<IRegistration> ofDefault = FindReachedOfDefault(samplers, walker, roots, resolved);
-        var hosts = new HostTraces(node);
+        ProcessRoots? process = census?.Scope is { } scope ? new(walker, scope) : null;
+        object[] captured = roots.Contains(census?.Scope?.Work, ReferenceEqualityComparer.Instance)
+            ? process!.Captured
+            : [];
+
+        // Each host includes the default trace, and so the counts of all other tests. Only a walk of its own tells them apart.
+        (IRegistration Registration, object Owner)[] mirrored = FindMirrored(samplers);
+        DefaultMirror[] mirrors = HostTraces.MirrorsOf(node);
+        MemoryTrace[] added = census is not null ? [] : FindAddedToFields([node, .. mirrors.Select(one => one.Root)]);
+        var scout = new RootScout(
+            walker,
+            mirrored.Select(one => one.Owner).Concat(mirrors),
+            [.. added.Select(one => one.Name).Distinct()]
+        );
+        scout.Run(roots, [.. resolved, .. captured]);
+        HashSet<IRegistration> ofDefault =
+        [
+            .. mirrored.Where(one => scout.Reached.Contains(one.Owner)).Select(one => one.Registration),
+        ];
+        var hosts = new HostTraces(mirrors.Where(scout.Reached.Contains));
+
         var gauges = new RecountedGauges(
             [.. samplers?.Gauges.Below(node).Where(Counts) ?? [], .. hosts.ReadGauges()],
+            Array.FindAll(added, one => one.Root == node.Root || hosts.Roots.Contains(one.Root)),
+            scout,
             walker
         );
         HashSet<object> gauged = gauges.CollectFieldBuffers();
@@ -34,32 +55,31 @@ internal sealed record ExactRecount(
         var walk = new RootWalk(walker, resolved)
         {
             Covered = new(watched, FindBuffersOfDefault(node), gauged),
-            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance).Concat(hosts.Mirrors),
-            TakesCensus = takesCensus,
+            Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
+            Request = census,
+            Process = process,
+            LateRoots = captured,
         };
         HeldMemory held = walk.Run()!;
         HashSet<object> reached = new(walk.Reached.Concat(roots), ReferenceEqualityComparer.Instance);
-        MemoryTrace[] ownHosts = hosts.FindAmong(reached);
-        gauges = gauges.OfTrees([node.Root, .. ownHosts]);
 
         // The watches have left the other side of the comparison with their buffers.
         var counted = TraceCount.Read(node, samplers?.Watches.Below(node).Where(Counts).SumBytes() ?? 0, gauges.Bytes);
-        counted = ownHosts.Aggregate(counted, static (sum, host) => sum.Plus(HostTraces.ReadCount(host)));
-        counted = counted with { CoveringBytes = counted.UnmeasuredBytes };
-        return new(held, counted, gauges.Judge(reached), gauges.FindOwn(reached), ownHosts, walk.Census);
+        counted = hosts.Roots.Aggregate(counted, static (sum, host) => sum.Plus(HostTraces.ReadCount(host)));
+        counted = counted with { CoveringBytes = Math.Max(0, counted.UnmeasuredBytes - gauges.AddedBytes) };
+        return new(
+            held,
+            counted,
+            gauges.Judge(reached, held.Holders),
+            gauges.FindOwn(reached),
+            hosts.Roots,
+            walk.Census
+        );
 
         bool Counts(IRegistration one) => node.Contains(one.Node) && (!one.IsMirrored || ofDefault.Contains(one));
     }
 
-    // Each host includes the default trace, and so the counts of all other tests. Only a walk of its own tells them apart.
-    private static HashSet<IRegistration> FindReachedOfDefault(
-        TreeSamplers? samplers,
-        HeapWalker walker,
-        object[] roots,
-        object[] resolved
-    )
-    {
-        (IRegistration Registration, object Owner)[] mirrored =
+    private static (IRegistration, object)[] FindMirrored(TreeSamplers? samplers) =>
         [
             .. from one in samplers?.Registrations ?? []
             where one.IsMirrored
@@ -67,17 +87,12 @@ internal sealed record ExactRecount(
             where owner is not (null or MemoryTrace)
             select (one, owner),
         ];
-        if (mirrored is [])
-            return [];
 
-        var walk = new RootWalk(walker, resolved)
-        {
-            Sought = mirrored.Select(one => one.Owner).Distinct(ReferenceEqualityComparer.Instance),
-        };
-        walk.Run();
-        walk.Reached.UnionWith(roots);
-        return [.. mirrored.Where(one => walk.Reached.Contains(one.Owner)).Select(one => one.Registration)];
-    }
+    private static MemoryTrace[] FindAddedToFields(MemoryTrace[] tops) =>
+        [
+            .. tops.SelectMany(top => top.Subtree())
+                .Where(node => GaugedFields.MayNameAField(node.Name) && node.OwnAddedBytes > 0),
+        ];
 
     // A fix watches a field there if it sees no trace.
     private static HashSet<object> FindBuffersOfDefault(MemoryTrace node) =>

@@ -13,23 +13,24 @@ internal sealed class FieldBufferWalk(HeapWalker walk, HashSet<object> owners) :
     private readonly List<FieldBuffer> _buffers = [];
     private TypeFacts? _parent;
     private long _objects;
+    private long _heapBytes;
 
-    /// <summary>Empty once the earlier fields have had too many objects. The gauge then covers any buffers.</summary>
-    public FieldBuffer[] Run(GaugedField field)
+    /// <summary>It is unknown once the earlier fields have had too many objects.</summary>
+    public FieldContent Run(GaugedField field)
     {
         if (_objects > MaxObjectsOfAllFields)
-            return [];
+            return FieldContent.Unknown;
 
         walk.TryRun(() =>
         {
             _buffers.Clear();
-            _parent = null;
+            (_parent, _heapBytes) = (null, 0);
             Visit(field.Value, field: 0);
             while (walk.Pop() is { } next)
                 walk.Read(next, _parent = _types.Of(next)!, this);
         });
         _objects += walk.Objects;
-        return [.. _buffers];
+        return new([.. _buffers], _heapBytes);
     }
 
     public void Visit(object? value, int field)
@@ -39,10 +40,17 @@ internal sealed class FieldBufferWalk(HeapWalker walk, HashSet<object> owners) :
         if ((type.Holder is not null && owners.Contains(value)) || !walk.Mark(value))
             return;
 
-        walk.Enter(value, type);
+        _heapBytes += walk.Enter(value, type);
         if (type.BufferBytesOf(value, _parent) is > 0 and long bytes)
             _buffers.Add(new(value, bytes));
     }
+}
+
+/// <summary>The buffers of a field, and the heap bytes of all its objects.</summary>
+internal sealed record FieldContent(FieldBuffer[] Buffers, long HeapBytes)
+{
+    /// <summary>With this, a count covers any buffers.</summary>
+    public static FieldContent Unknown { get; } = new([], long.MaxValue);
 }
 
 /// <summary>A buffer, and the bytes of its content.</summary>

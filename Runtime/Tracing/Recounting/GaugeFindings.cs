@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>What a recount has found out about the gauges. It refers to none of their owners.</summary>
+/// <summary>What a recount has found out about the gauges, and about the bytes from <c>Add</c> that belong to a field. It refers to none of their owners.</summary>
 /// <param name="AnyBufferBytes">What they have for any buffers.</param>
 /// <param name="FieldBufferBytes">What they have only for the buffers of the fields that their nodes are named for.</param>
 /// <param name="DroppedBytes">The buffers that such fields have lost during the recount. A busy field has others in their place.</param>

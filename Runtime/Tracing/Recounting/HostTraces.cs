@@ -1,11 +1,14 @@
 namespace MemTrace;
 
 /// <summary>The traces that include the default one, for a recount on that. A program's services may count in either. Immutable.</summary>
-/// <remarks>Parallel tests have other hosts, and only the walk tells which of them the roots reach.</remarks>
-internal sealed class HostTraces(MemoryTrace node)
+/// <remarks>Parallel tests have other hosts, and only a walk tells which of them the roots reach.</remarks>
+/// <param name="reached">The mirrors of those.</param>
+internal sealed class HostTraces(IEnumerable<DefaultMirror> reached)
 {
+    public MemoryTrace[] Roots { get; } = [.. reached.Select(static host => host.Root)];
+
     /// <summary>A host's services hold its mirror. There are none unless the node is the default trace.</summary>
-    public DefaultMirror[] Mirrors { get; } =
+    public static DefaultMirror[] MirrorsOf(MemoryTrace node) =>
         MemoryTrace.IsDefaultCreated && node == MemoryTrace.Default ? DefaultMirror.All : [];
 
     /// <summary>The traced <c>IMemoryCache</c>. It loses no release, and its estimate of an entry can be above the entry's objects.</summary>
@@ -22,14 +25,10 @@ internal sealed class HostTraces(MemoryTrace node)
             );
 
     /// <summary>Reads the gauges that the hosts do not have from the default trace.</summary>
-    public Registration<long>[] ReadGauges() => [.. Mirrors.SelectMany(static host => ReadGauges(host.Root))];
+    public Registration<long>[] ReadGauges() => [.. Roots.SelectMany(ReadGauges)];
 
-    /// <summary>A watch and a traced cache cover only their own buffers, so the hosts of other tests hide nothing.</summary>
-    public IEnumerable<object> FindBuffers(HeapWalker walker) =>
-        Mirrors.SelectMany(host => FindBuffers(host.Root, walker));
-
-    public MemoryTrace[] FindAmong(HashSet<object> reached) =>
-        [.. Mirrors.Where(reached.Contains).Select(static host => host.Root)];
+    /// <summary>The buffers of their watches and traced caches.</summary>
+    public IEnumerable<object> FindBuffers(HeapWalker walker) => Roots.SelectMany(host => FindBuffers(host, walker));
 
     private static IEnumerable<Registration<long>> ReadGauges(MemoryTrace host)
     {

@@ -35,7 +35,7 @@ public sealed class MemoryRecount
     /// <summary>How many roots were walked. A root of <see cref="MemoryTrace.WatchAll"/> leaves when it is collected.</summary>
     public int RootCount => _held.Roots;
 
-    /// <summary>How many objects were left out because the runtime cannot tell their type. They make no result incomplete.</summary>
+    /// <summary>How many objects were left out because the runtime cannot tell their type. They make the result incomplete.</summary>
     public int SkippedObjects => _held.SkippedObjects;
 
     /// <summary>Whether this reading of a service provider has no static fields, because the runtime does not tell which classes are initialized.</summary>

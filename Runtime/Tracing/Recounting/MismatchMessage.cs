@@ -73,8 +73,6 @@ internal static class MismatchMessage
     /// <summary>What the walk has missed.</summary>
     public static IEnumerable<string> ListGaps(HeldMemory held)
     {
-        if (held.SkippedObjects > 0)
-            yield return $"Objects that were skipped, because their type cannot be read: {Format(held.SkippedObjects)}.";
         if (held.LacksStaticFields)
             yield return "Static fields are not read, because this runtime does not tell which classes are initialized.";
         if (held.Failure is not null)

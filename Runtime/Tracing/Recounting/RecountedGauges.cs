@@ -2,22 +2,42 @@ using System.Runtime.CompilerServices;
 
 namespace MemTrace;
 
-/// <summary>The gauges of a recount, with their owners, fields and last figures. It keeps those owners alive. Immutable.</summary>
+/// <summary>The gauges of a recount, and the bytes from <c>Add</c> that belong to a field. It keeps their owners alive. Immutable.</summary>
 internal sealed class RecountedGauges
 {
     private readonly Gauge[] _all;
+    private readonly FieldCount[] _added;
 
-    public RecountedGauges(IEnumerable<Registration<long>> registrations, HeapWalker walker)
+    /// <param name="registrations">The gauges.</param>
+    /// <param name="added">The nodes that have bytes from <c>Add</c> and may be named for a field.</param>
+    /// <param name="scout">It has looked for those fields.</param>
+    /// <param name="walker">The search.</param>
+    public RecountedGauges(
+        IEnumerable<Registration<long>> registrations,
+        MemoryTrace[] added,
+        RootScout scout,
+        HeapWalker walker
+    )
     {
         var fields = new GaugedFields(StaticRoot.Read);
-        _all = [.. registrations.Select(one => new Gauge(one, fields))];
+        _all = [.. registrations.Select(one => Gauge.Read(one, fields))];
         Owners = new(OfObjects.Select(gauge => gauge.Owner!), ReferenceEqualityComparer.Instance);
-        var walk = new FieldBufferWalk(walker, Owners);
-        foreach (Gauge gauge in _all)
-            gauge.Buffers = gauge.Field is null ? [] : walk.Run(gauge.Field);
+        ILookup<string, object?> values = scout.Fields.ToLookup(one => one.Name, one => one.Value);
+        _added =
+        [
+            .. from node in added
+            where values.Contains(node.Name)
+            select new FieldCount(node, node.OwnAddedBytes, GaugedField.Of([.. values[node.Name]])),
+        ];
+
+        IEnumerable<object> allOwners = Owners.Concat(scout.Fields.Select(one => one.Owner).OfType<object>());
+        var walk = new FieldBufferWalk(walker, new(allOwners, ReferenceEqualityComparer.Instance));
+        foreach (FieldCount count in Counts.Where(one => one.Field is not null))
+            count.Content = walk.Run(count.Field!);
     }
 
-    private RecountedGauges(Gauge[] all, HashSet<object> owners) => (_all, Owners) = (all, owners);
+    /// <summary>The bytes from <c>Add</c> that belong to a field.</summary>
+    public long AddedBytes => Sum(_added, count => count.Bytes);
 
     public long Bytes => Sum(_all, gauge => gauge.Bytes);
 
@@ -26,30 +46,33 @@ internal sealed class RecountedGauges
 
     private IEnumerable<Gauge> OfObjects => _all.Where(gauge => gauge.Owner is not (null or Type));
 
-    /// <summary>Only the gauges under these roots.</summary>
-    public RecountedGauges OfTrees(MemoryTrace[] roots) =>
-        new(Array.FindAll(_all, gauge => roots.Contains(gauge.Node.Root)), Owners);
+    private IEnumerable<FieldCount> Counts => _all.Concat(_added);
 
     /// <summary>The buffers of the fields that the nodes are named for.</summary>
     public HashSet<object> CollectFieldBuffers() =>
-        new(_all.SelectMany(gauge => gauge.Buffers, (_, buffer) => buffer.Value), ReferenceEqualityComparer.Instance);
+        new(
+            Counts.SelectMany(count => count.Content.Buffers, (_, buffer) => buffer.Value),
+            ReferenceEqualityComparer.Instance
+        );
 
     /// <summary>The gauges that belong to no other test.</summary>
     /// <param name="reached">The roots, and the owners and field buffers that they hold.</param>
     public Registration<long>[] FindOwn(HashSet<object> reached) =>
         Array.ConvertAll(WithoutForeign(reached), gauge => gauge.Registration);
 
-    /// <inheritdoc cref="FindOwn" path="/param"/>
-    public GaugeFindings Judge(HashSet<object> reached)
+    /// <param name="reached">The roots, and the owners and field buffers that they hold.</param>
+    /// <param name="rows">What the walk has found.</param>
+    public GaugeFindings Judge(HashSet<object> reached, RecountedHolder[] rows)
     {
         Gauge[] own = WithoutForeign(reached);
         Gauge[] ofRoots = Array.FindAll(own, gauge => gauge.Owner is not null && reached.Contains(gauge.Owner));
         Gauge? largest = ofRoots.Where(gauge => gauge.Field is not null).MaxBy(gauge => gauge.Bytes);
         return new(
-            Sum(own, gauge => gauge.Bytes - gauge.BytesForField),
-            SumFieldCover(own),
+            SumCoverOfAny([.. own, .. _added], rows),
+            SumFieldCover([.. own, .. _added]),
             ofRoots
-                .SelectMany(gauge => gauge.Buffers)
+                .Concat(_added)
+                .SelectMany(count => count.Content.Buffers)
                 .Where(one => !reached.Contains(one.Value))
                 .DistinctBy(one => one.Value, ReferenceEqualityComparer.Instance)
                 .Sum(one => one.Bytes),
@@ -63,25 +86,39 @@ internal sealed class RecountedGauges
         );
     }
 
+    // A count may include the overhead of its field, but no more. The row also has what lies behind the field's tasks and delegates.
+    private static long SumCoverOfAny(FieldCount[] counts, RecountedHolder[] rows)
+    {
+        ILookup<string, long> rowBytes = rows.ToLookup(row => row.Name, row => row.Bytes);
+        return Sum(counts.GroupBy(count => (count.Node, IsOfField: count.Field is not null)), same =>
+        {
+            long heapBytes = Math.Max(Sum(same, count => count.Content.HeapBytes), rowBytes[same.Key.Node.Name].Sum());
+            return Math.Min(Sum(same, count => count.Bytes), heapBytes) - Sum(same, count => count.BytesForField);
+        });
+    }
+
     // A buffer that one field has needs that field's gauge. One that several have is covered once, by what their gauges have left.
-    private static long SumFieldCover(Gauge[] gauges)
+    private static long SumFieldCover(FieldCount[] gauges)
     {
         Dictionary<object, int> fieldsOfBuffer = new(ReferenceEqualityComparer.Instance);
         long sharedBytes = 0;
-        foreach (FieldBuffer buffer in gauges.SelectMany(gauge => gauge.Buffers))
+        foreach (FieldBuffer buffer in gauges.SelectMany(gauge => gauge.Content.Buffers))
         {
             int fields = fieldsOfBuffer[buffer.Value] = fieldsOfBuffer.GetValueOrDefault(buffer.Value) + 1;
             sharedBytes += fields == 2 ? buffer.Bytes : 0;
         }
 
         long forUnshared = Sum(gauges, gauge =>
-            Math.Min(gauge.Bytes, gauge.Buffers.Where(one => fieldsOfBuffer[one.Value] == 1).Sum(one => one.Bytes))
+            Math.Min(
+                gauge.Bytes,
+                gauge.Content.Buffers.Where(one => fieldsOfBuffer[one.Value] == 1).Sum(one => one.Bytes)
+            )
         );
         return forUnshared + Math.Min(sharedBytes, Sum(gauges, gauge => gauge.BytesForField) - forUnshared);
     }
 
-    private static long Sum(Gauge[] gauges, Func<Gauge, long> bytesOf) =>
-        gauges.Aggregate(0L, (sum, gauge) => Saturating.Add(sum, bytesOf(gauge)));
+    private static long Sum<T>(IEnumerable<T> counts, Func<T, long> bytesOf) =>
+        counts.Aggregate(0L, (sum, count) => Saturating.Add(sum, bytesOf(count)));
 
     // Tests that share a trace register the same gauge for different objects of one class.
     private Gauge[] WithoutForeign(HashSet<object> reached) =>
@@ -94,32 +131,18 @@ internal sealed class RecountedGauges
             ),
         ];
 
-    private sealed class Gauge
+    private sealed class Gauge(Registration<long> registration, object? owner, GaugedField? ownField)
+        : FieldCount(registration.Node, registration.Bytes, ownField)
     {
-        public Gauge(Registration<long> registration, GaugedFields fields)
-        {
-            Registration = registration;
-            (Owner, Bytes, Failure) = (registration.ReadOwner(), registration.Bytes, registration.Failure);
-            if (Owner is not null && RuntimeFeature.IsDynamicCodeSupported)
-                Field = fields.Find(Owner, Node.Name);
-        }
+        public Registration<long> Registration => registration;
 
-        public Registration<long> Registration { get; }
+        public object? Owner => owner;
 
-        public MemoryTrace Node => Registration.Node;
+        public string? Failure { get; } = registration.Failure;
 
-        public object? Owner { get; }
-
-        public long Bytes { get; }
-
-        public string? Failure { get; }
-
-        public GaugedField? Field { get; }
-
-        /// <summary>Those of its field.</summary>
-        public FieldBuffer[] Buffers { get; set; } = [];
-
-        /// <summary>The part of <see cref="Bytes"/> that covers only those.</summary>
-        public long BytesForField => Math.Min(Bytes, Buffers.Sum(buffer => buffer.Bytes));
+        public static Gauge Read(Registration<long> registration, GaugedFields fields) =>
+            registration.ReadOwner() is var owner && owner is not null && RuntimeFeature.IsDynamicCodeSupported
+                ? new(registration, owner, fields.Find(owner, registration.Node.Name))
+                : new(registration, owner, ownField: null);
     }
 }

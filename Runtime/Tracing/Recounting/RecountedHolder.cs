@@ -17,7 +17,10 @@ public sealed class RecountedHolder
     public long Bytes { get; }
 
     /// <summary>The part of <see cref="Bytes"/> that is the content of strings and arrays of numbers with at least 128 bytes.</summary>
-    /// <remarks>It leaves out hash buckets, queues of keys, a pool's idle arrays, and what only the framework's services or test doubles keep.</remarks>
+    /// <remarks>
+    /// It has shorter arrays of bytes too, if those add up to over 1 MB. It leaves out hash buckets, queues of keys, a pool's idle
+    /// arrays, the fixed buffers of .NET's sockets and streams, and what only the framework's services or test doubles keep.
+    /// </remarks>
     public long BufferBytes => Buffers.All;
 
     /// <summary>The three types with the most bytes in this row, largest first.</summary>

@@ -21,11 +21,16 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
     public HashSet<object> Reached { get; private set; } = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>Whether to fill <see cref="Census"/>, in place of the rows of the result.</summary>
-    public bool TakesCensus { get; init; }
+    /// <summary>If it is set, the walk fills <see cref="Census"/> in place of the rows of the result.</summary>
+    public CensusRequest? Request { get; init; }
 
-    /// <inheritdoc cref="RowBuilder.TakeCensus"/>
-    public IReadOnlyList<CensusEntry> Census { get; private set; } = [];
+    /// <summary>What the walk for a census reads after the roots.</summary>
+    public ProcessRoots? Process { get; init; }
+
+    /// <summary>Further roots, which name no row.</summary>
+    public object[] LateRoots { get; init; } = [];
+
+    public Census Census { get; private set; } = new();
 
     /// <returns>Null if the walk has given up.</returns>
     public HeldMemory? Run()
@@ -39,7 +44,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
     private HeldMemory Attempt(HeldMemory start)
     {
-        var survey = new Survey(walk, TakesCensus);
+        var survey = new Survey(walk, Request);
         RowPass pass = RunPass(survey, mayEndEarly: true);
         if (pass.HasEndedEarly && walk.TryBeginPass())
             pass = RunPass(survey, mayEndEarly: false);
@@ -55,7 +60,7 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
 
         HeldMemory held = start with
         {
-            Holders = TakesCensus ? [] : RowBuilder.Build(survey.Regions.All, pass.Services),
+            Holders = Request is not null ? [] : RowBuilder.Build(survey.Regions.All, pass.Services),
             BytesBesideEntryCaches = besideEntryCaches,
             UnreportedCopies = pass.UnreportedCopies,
             SkippedObjects = walk.SkippedObjects,
@@ -63,24 +68,39 @@ internal sealed class RootWalk(HeapWalker walk, IReadOnlyList<object> roots)
             Failure = FindFailure(survey),
         };
         Reached = new(Sought.Where(value => !walk.Mark(value)), ReferenceEqualityComparer.Instance);
-        Census = TakesCensus ? RowBuilder.TakeCensus(survey.Regions.All, pass.Services) : [];
+        if (Process is not null && walk.TryBeginPass())
+            pass = RunThroughProcess(survey);
+        if (Request is not null)
+            Census = RowBuilder.TakeCensus(survey.Regions, pass.Services);
         return held;
     }
 
-    private RowPass RunPass(Survey survey, bool mayEndEarly)
+    // The roots come first, so they have the rows of a recount, whatever else the process has. What cannot be read beyond them
+    // makes nothing incomplete, because it is in the rest of the heap.
+    private RowPass RunThroughProcess(Survey survey)
     {
-        var pass = new RowPass(walk, survey, Covered, mayEndEarly);
-        pass.Run(roots, Implied);
+        var search = new ProcessSearch(walk, survey.Regions, Request!) { HasDoubles = survey.HasDoubles };
+        RowPass pass = RunPass(survey, mayEndEarly: false, search);
+        Array.ForEach(Process!.All, search.AddRoot);
+        search.Run();
+        return pass;
+    }
+
+    private RowPass RunPass(Survey survey, bool mayEndEarly, ProcessSearch? successor = null)
+    {
+        var pass = new RowPass(walk, survey, Covered, mayEndEarly) { Successor = successor };
+        pass.Run(roots, LateRoots, Implied);
         return pass;
     }
 
     private string? FindFailure(Survey survey) =>
         walk.HasTooManyObjects
             ? FormattableString.Invariant($"The roots have more than {walk.Options.MaxObjects:N0} objects.")
-            : roots
-                .OfType<StaticRoot>()
-                .Concat(Implied?.Statics ?? [])
-                .Select(root => root.Failure)
-                .Concat(survey.Types.All.Select(type => type.Facts.Failure))
-                .FirstOrDefault(failure => failure is not null);
+        : walk.SkippedObjects > 0 ? Sample.HasSkippedObjects
+        : roots
+            .OfType<StaticRoot>()
+            .Concat(Implied?.Statics ?? [])
+            .Select(root => root.Failure)
+            .Concat(survey.Types.All.Select(type => type.Facts.Failure))
+            .FirstOrDefault(failure => failure is not null);
 }
