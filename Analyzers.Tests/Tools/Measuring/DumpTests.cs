@@ -55,14 +55,14 @@ public sealed partial class DumpTests
             [LendsMemory(GrowingOnly = true)] public Item Get(int index) => _items[index];
         }
         class Parent { readonly List<Item> _inherited = Items(); } // Parent._inherited
-        class Box<T>(T value) { public T Value => value; } // Box.value
+        class Box<T>(T value) { public T Value => value; }
         class Store : Parent
         {
             static readonly List<Item> s_list = Items(); // Store.s_list
             static readonly ImmutableArray<Item> s_struct = [.. Items()]; // Store.s_struct
             [ThreadStatic] static List<Item>? t_list; // Store.t_list
             readonly Cache _cache = new();
-            readonly Box<List<Item>> _box = new(Items());
+            readonly Box<List<Item>> _box = new(Items()); // Store._box
             public ConcurrentQueue<Item> Queue { get; } = new(Items()); // Store.Queue
             readonly Channel<Item> _channel = Channel.CreateUnbounded<Item>(); // Store._channel
             readonly Pair[] _pairs = [.. Enumerable.Range(0, 5000).Select(key => new Pair(key, new byte[56], 0, new byte[64]))]; // Store._pairs

@@ -64,6 +64,24 @@ public sealed class GrowthTests : IDisposable
     }
 
     [Fact]
+    public void RowThatHasMovedToTheFieldAbove_ShowsOnlyItsRealGrowth()
+    {
+        var earlier = Wrapped(megabytes: 20, innerClasses: []);
+
+        var report = Growth.Since(Read(JsonHeapReport.Render(earlier)), Wrapped(megabytes: 23, innerClasses: ["Bag"]));
+
+        Assert.Equal("Bag._items", earlier.Rows[0].Name);
+        Assert.Equal(("Server._unsent", 3 * MB, 0), (report.Rows[0].Name, report.Rows[0].Growth, report.GoneBytes));
+
+        static HeapReport Wrapped(long megabytes, string[] innerClasses)
+        {
+            var heap = new TestHeap { InnerClasses = innerClasses };
+            heap.Service("Server", ("_unsent", heap.Object("Bag", ("_items", heap.List(heap.Buffer(megabytes * MB))))));
+            return Measurement.WithoutSource(new(heap.ToGraph()), []);
+        }
+    }
+
+    [Fact]
     public void ReportOfRelease080_CanBeCompared()
     {
         var earlier = JsonHeapReport.Read(

@@ -32,12 +32,14 @@ public sealed class RecountAgreementTests
             [LendsMemory(GrowingOnly = true)] public byte[] Get(int index) => _pages[index];
         }
         class Shard { readonly List<byte[]> _log = Megabytes(2); readonly Dictionary<int, int> _index = []; }
+        class Bag { readonly object _lock = new(); readonly IReadOnlyList<byte[]> _items = Megabytes(8); }
         class Worker { public Queue<byte[]> Inbox { get; } = new(); public Scheduler? Scheduler; }
         class Scheduler(Worker worker) { public Worker Worker => worker; }
         class Server
         {
             readonly Cache _cache = new();
             readonly List<byte[]> _pinned = Megabytes(3);
+            readonly Bag _unsent = new();
             readonly Shard[] _shards = [new(), new(), new()];
             readonly List<Worker> _workers = [.. Enumerable.Range(0, 40).Select(_ => new Worker())];
             readonly Channel<string> _names = Channel.CreateUnbounded<string>();
@@ -54,11 +56,13 @@ public sealed class RecountAgreementTests
         }
         """;
 
-    [Fact]
-    public async Task LargeRows_HaveTheSameNamesSizesAndTypes()
+    [Theory]
+    [InlineData("off")]
+    [InlineData("on")]
+    public async Task LargeRows_HaveTheSameNamesSizesAndTypes(string runtimeAsync)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");
-        using var program = new TestProgram(Program);
+        using var program = new TestProgram(Program, runtimeAsync: runtimeAsync);
         var silent = new Terminal(TextWriter.Null, TextWriter.Null);
         (_, string recounted) = await program.StartAsync();
 
@@ -67,7 +71,7 @@ public sealed class RecountAgreementTests
         HeapReport report = Measurement.Of(snapshot, map, found, silent);
 
         Assert.Equal(
-            "Cache._pages 7 Byte[]; Shard._log 6 Byte[]; Server._workers 5 Byte[]; Server._names 4 String; Server._pinned 3 Byte[]; await in Server.Send 2 Byte[]",
+            "Server._unsent 8 Byte[]; Cache._pages 7 Byte[]; Shard._log 6 Byte[]; Server._workers 5 Byte[]; Server._names 4 String; Server._pinned 3 Byte[]; await in Server.Send 2 Byte[]",
             recounted
         );
 

@@ -12,6 +12,9 @@ internal sealed class TestHeap
     private readonly Dictionary<string, HeapType> _classes = [];
     private readonly List<(int Owner, int Target, Place? Place)> _references = [];
 
+    /// <summary>The classes that only wrap a collection.</summary>
+    public string[] InnerClasses { get; init; } = [];
+
     public static Place Field(string type, string name) => new(PlaceKind.Field, "App", type, name);
 
     public int Buffer(long size) => _graph.AddObject(s_buffer, size);
@@ -35,7 +38,9 @@ internal sealed class TestHeap
     /// <summary>An object of a class in the assembly App.</summary>
     public int Object(string type, params (string Name, int Value)[] fields)
     {
-        _classes.TryAdd(type, new(type) { IsOwn = true });
+        var hasCollection = fields.Any(field => _graph.TypeOf(field.Value).IsLibraryCollection);
+        var isInner = type.Contains('+', StringComparison.Ordinal) || InnerClasses.Contains(type);
+        _classes.TryAdd(type, new(type) { IsOwn = true, Shape = new(hasCollection, isInner) });
         var node = Add(_classes[type], []);
         foreach (var (name, value) in fields)
             Refer(node, value, Field(type, name));

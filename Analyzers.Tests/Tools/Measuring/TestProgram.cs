@@ -13,13 +13,20 @@ internal sealed class TestProgram : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly List<Process> _processes = [];
 
-    public TestProgram(string source, OptimizationLevel optimization = OptimizationLevel.Release)
+    public TestProgram(
+        string source,
+        OptimizationLevel optimization = OptimizationLevel.Release,
+        string runtimeAsync = "off"
+    )
     {
         var library = CacheSources.Load(source, Name, OutputKind.ConsoleApplication);
         var compilation = library.Compilation.WithOptions(
             library.Compilation.Options.WithOptimizationLevel(optimization)
         );
         Project = library with { Compilation = compilation };
+        var options = compilation.SyntaxTrees.First().Options.WithFeatures([new("runtime-async", runtimeAsync)]);
+        var trees = compilation.SyntaxTrees.Select(tree => tree.WithRootAndOptions(tree.GetRoot(), options));
+        compilation = compilation.RemoveAllSyntaxTrees().AddSyntaxTrees(trees);
         using (var file = File.Create(PathOf($"{Name}.dll")))
             Assert.True(compilation.Emit(file).Success);
         File.Copy(typeof(MemoryTrace).Assembly.Location, PathOf("MemTrace.dll"));

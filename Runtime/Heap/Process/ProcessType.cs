@@ -35,7 +35,7 @@ internal sealed class ProcessType
         facts switch
         {
             { Holder: { } holder } => Array.ConvertAll(holder.Fields, field =>
-                holder.IsInner && !field.IsEvent ? null : field.Name
+                holder.Shape.IsInner && !field.IsEvent ? null : field.Name
             ),
             { Role: ObjectRole.Container } => Array.ConvertAll(facts.ReferenceFields, _ => HolderNames.Libraries),
             { IsService: true, Type.IsNested: false } => Array.ConvertAll(facts.ReferenceFields, _ =>

@@ -104,7 +104,7 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
             return false;
 
         bool mayBeCalled = site.IsInCallback || (type.Holder!.HasOwnInterface && !site.IsElement);
-        return !type.IsOfProgram || !(type.Holder!.HasCollection || mayBeCalled);
+        return !type.IsOfProgram || !(type.Holder!.Shape.HasCollection || mayBeCalled);
     }
 
     private Placement? PlaceByRole(object value, TypeFacts type, Region region)

@@ -77,23 +77,6 @@ internal static class HolderNames
         return own == "" ? outer + OfClass(type) : $"{outer}{OfClass(type)}<{own}>";
     }
 
-    // <Items>k__BackingField, <items>P, <Send>d__1, <<Send>b__0>d, and <IStore<T>.Send>d__1 with dots or dashes.
-    private static string OfMember(string name)
-    {
-        string inner = name.TrimStart('<');
-        int depth = 0;
-        int length = inner
-            .TakeWhile(letter =>
-                (
-                    depth += letter switch
-                    {
-                        '<' => 1,
-                        '>' => -1,
-                        _ => 0,
-                    }
-                ) >= 0
-            )
-            .Count();
-        return inner[..length].Split('.', '-')[^1];
-    }
+    // An explicit implementation has the name of its interface before its own, and the entry point of a program is <Main>$.
+    private static string OfMember(string name) => CompilerNames.MemberIn(name).Split('.')[^1].Trim('<', '>', '$');
 }

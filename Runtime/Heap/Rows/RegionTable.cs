@@ -33,7 +33,7 @@ internal sealed class RegionTable
     {
         HolderClass holder = type.Facts.Holder!;
         bool isPool = type.Facts.Role == ObjectRole.Pool;
-        bool isCache = holder.IsCache || (holder.IsInner && above.Turn == Turn.Caches);
+        bool isCache = holder.IsCache || (holder.Shape.IsInner && above.Turn == Turn.Caches);
         return Add(
             new Region(holder.Fields[field].Name, above, isPool ? RegionKind.Pool : RegionKind.Program)
             {

@@ -115,7 +115,7 @@ internal static class RowBuilder
             _ => NamedBy.Program,
         };
         bool isBelowAName = source == NamedBy.Service && above.NamedBy is NamedBy.Service or NamedBy.Program;
-        bool isPartOfAField = region.Owner is { Facts.Holder.IsInner: true } && above.NamedBy == NamedBy.Program;
+        bool isPartOfAField = region.Owner is { Facts.Holder.Shape.IsInner: true } && above.NamedBy == NamedBy.Program;
         bool isOfDouble = source == NamedBy.Double || (source == NamedBy.Service && above.IsOfDouble);
         if (isPartOfAField && region.Field!.IsEvent)
             return new Label(region.Name!, source, hasBuffers) { Field = above.Name };

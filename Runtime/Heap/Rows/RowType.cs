@@ -21,7 +21,8 @@ internal sealed class RowType(TypeFacts facts, bool isSkipped)
     public bool IsLongLived { get; private set; } = facts.Holder is not null;
 
     /// <summary>Whether it is an annotated cache that has its bytes first, also with too many objects to name a row.</summary>
-    public bool IsShard { get; } = facts is { Role: ObjectRole.Plain, Holder: { IsCache: true, HasCollection: true } };
+    public bool IsShard { get; } =
+        facts is { Role: ObjectRole.Plain, Holder: { IsCache: true, Shape.HasCollection: true } };
 
     /// <summary>How many of its objects this pass has taken for long-lived.</summary>
     public int Holders { get; private set; }
@@ -38,7 +39,7 @@ internal sealed class RowType(TypeFacts facts, bool isSkipped)
         bool isTreeNode = collectionOwner?.Facts.Type.IsAssignableFrom(Facts.Type) == true;
         if (isTreeNode)
             collectionOwner!.IsLongLived = false;
-        IsLongLived &= !isTreeNode && Holders < Facts.Holder!.MaxObjects;
+        IsLongLived &= !isTreeNode && Holders < Facts.Holder!.Shape.MaxObjects;
         Holders += IsLongLived ? 1 : 0;
         return IsLongLived;
     }

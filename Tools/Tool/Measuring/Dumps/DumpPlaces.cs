@@ -42,7 +42,7 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
         // A task or a cancellation token does not hold the data of those who wait for it.
         if (field.Name is "m_continuationObject" or "_registrations")
             return new(PlaceKind.Library, "", owner, field.Name);
-        var isGenerated = CompilerNames.Split(owner).Generated is not null;
+        var isGenerated = TypeNames.Split(owner).Generated is not null;
         return isGenerated || LibraryTypes.IsGeneral(owner)
             ? null
             : new(PlaceKind.LibraryField, "", owner, field.Name ?? "");
@@ -58,7 +58,7 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
     {
         var type = field.ContainingType;
         var (assembly, name) = (TypeNames.AssemblyOf(type.Module), names.Of(type));
-        var (written, generated) = CompilerNames.Split(name);
+        var (written, generated) = TypeNames.Split(name);
         if (generated is null)
         {
             // An anonymous type or a collection expression's list is data, and has no declaration.
@@ -79,7 +79,7 @@ internal sealed class DumpPlaces(TypeNames names, IReadOnlySet<string> ownAssemb
 
     public Place Of(ClrMethod method)
     {
-        var (written, generated) = CompilerNames.Split(names.Of(method.Type));
+        var (written, generated) = TypeNames.Split(names.Of(method.Type));
         var member = CompilerNames.MemberIn(generated ?? "") is not "" and var stateMachine
             ? stateMachine
             : CompilerNames.MemberIn(method.Name ?? "");

@@ -14,6 +14,9 @@ internal sealed record TypeLayout(ClrType Source, HeapType Type, ReferenceSlot[]
     /// <summary>The runtime keeps static fields in such arrays.</summary>
     public bool MayHaveStatics { get; } = Source.IsArray && Source.Name == "System.Object[]";
 
+    /// <summary>Null unless its objects are methods that have paused under runtime async.</summary>
+    public ClrInstanceField? ResumeInfo { get; init; }
+
     /// <summary>The size without elements or characters.</summary>
     public int BaseSize { get; } = Source.StaticSize;
 

@@ -9,7 +9,11 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
     /// <summary>A background collection marks an object in the low bits of its pointer to its type.</summary>
     private const ulong MarkBits = 3;
 
+    private const string PausedMethod = "System.Runtime.CompilerServices.Continuation";
+
+    private readonly TypeOutlines _outlines = new(names);
     private readonly Dictionary<ulong, TypeLayout?> _ofMethodTables = [];
+    private readonly Dictionary<(ulong MethodTable, ulong ResumeInfo), TypeLayout> _ofAwaits = [];
 
     /// <summary>Null if no object starts there. A gap between objects has the type <see cref="ClrHeap.FreeType"/>.</summary>
     public TypeLayout? At(ulong address)
@@ -18,10 +22,48 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
         if (!_ofMethodTables.TryGetValue(methodTable, out var layout))
         {
             var type = methodTable == 0 ? null : heap.GetTypeByMethodTable(methodTable);
-            _ofMethodTables[methodTable] = layout = type is null ? null : new(type, Describe(type), SlotsOf(type));
+            _ofMethodTables[methodTable] = layout = type is null
+                ? null
+                : new(type, Describe(type), SlotsOf(type))
+                {
+                    ResumeInfo = type.BaseType?.Name == PausedMethod ? type.GetFieldByName("ResumeInfo") : null,
+                };
         }
 
-        return layout;
+        return layout?.ResumeInfo is { } field
+            ? AtAwait(layout, methodTable, memory.PointerAt(field.GetAddress(address)))
+            : layout;
+    }
+
+    /// <summary>Under runtime async, methods with like variables share a type. Only the object tells where it has paused.</summary>
+    private TypeLayout AtAwait(TypeLayout shared, ulong methodTable, ulong resumeInfo)
+    {
+        if (_ofAwaits.TryGetValue((methodTable, resumeInfo), out var known))
+            return known;
+
+        // The address of the 'await' follows the pointer to the code that resumes it.
+        var code = resumeInfo == 0 ? 0 : memory.PointerAt(resumeInfo + (ulong)memory.PointerSize);
+        var method = code == 0 ? null : heap.Runtime.GetMethodByInstructionPointer(code);
+        var variable =
+            method is not null && places.IsOwn(method.Type.Module)
+                ? places.Of(method) with
+                {
+                    Kind = PlaceKind.Await,
+                }
+                : null;
+        var caller = memory.PointerSize + shared.Source.GetFieldByName("Next")?.Offset;
+
+        // A paused method does not hold the data of the one that waits for it.
+        ReferenceSlot[] slots =
+        [
+            .. shared.Slots.Select(slot =>
+                slot with
+                {
+                    Place = graph.NumberOf(slot.Offset == caller ? Place.Libraries : variable),
+                }
+            ),
+        ];
+        return _ofAwaits[(methodTable, resumeInfo)] = shared with { Slots = slots };
     }
 
     private HeapType Describe(ClrType type)
@@ -33,11 +75,13 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
                 HasReferences = type.ContainsPointers,
             };
 
-        var name = names.Of(type);
+        var name = type.BaseType?.Name == PausedMethod ? PausedMethod : names.Of(type);
         var isOwn = places.IsOwn(type.Module);
+        var isWritten = isOwn && !type.IsValueType && TypeNames.Split(name).Generated is null;
         return new(name)
         {
             IsOwn = isOwn,
+            Shape = isWritten && type.ContainsPointers ? _outlines.ShapeOf(type) : null,
             IsOwnCollection =
                 isOwn && type.EnumerateInterfaces().Any(one => one.Name == "System.Collections.IEnumerable"),
             IsLibraryCollection = !isOwn && LibraryTypes.IsCollection(name),

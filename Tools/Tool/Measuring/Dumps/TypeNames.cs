@@ -15,6 +15,13 @@ internal sealed class TypeNames(DumpMemory memory) : IDisposable
 
     public static string AssemblyOf(ClrModule module) => Path.GetFileNameWithoutExtension(module.Name) ?? "";
 
+    /// <summary>Splits <c>Jobs+&lt;&gt;c+&lt;&lt;Fire&gt;b__0&gt;d</c> into the user's class and the innermost generated one.</summary>
+    /// <remarks>A file-local class has a generated name too, but it is not nested.</remarks>
+    public static (string Written, string? Generated) Split(string type) =>
+        type.IndexOf("+<", StringComparison.Ordinal) is >= 0 and var end
+            ? (type[..end], type[(type.LastIndexOf('+') + 1)..])
+            : (type, null);
+
     /// <summary>Such as <c>Shop.Outer`1+Inner</c>.</summary>
     public string Of(ClrType type)
     {

@@ -15,6 +15,9 @@ internal sealed class HeapType(string name)
     /// <summary>The solution declares it, and it is enumerable.</summary>
     public bool IsOwnCollection { get; init; }
 
+    /// <summary>Null unless it is a class that the user has written, and has references.</summary>
+    public ClassShape? Shape { get; init; }
+
     public bool HasReferences { get; init; } = true;
 
     /// <summary>The name of its base class.</summary>
@@ -22,6 +25,4 @@ internal sealed class HeapType(string name)
 
     /// <summary>The library that answers for its objects if no holder does. Null if that is whoever refers to them.</summary>
     public Place? Library { get; init; }
-
-    public bool IsNested => name.Contains('+', StringComparison.Ordinal);
 }

@@ -17,8 +17,11 @@ internal static class Growth
         // Two caches of one class have the same name, and only their paths differ. But a path can change while its holder stays.
         Match((row, stored) => row.Path?.Steps.SequenceEqual(stored.Path?.Steps ?? []) == true);
         Match((_, _) => true);
-        var rows = report.Rows.Select((row, index) => row with { Growth = row.Bytes - (before[index]?.Bytes ?? 0) });
-        var gone = unmatched.Values.SelectMany(same => same).Sum(row => (double)row.Bytes);
+        List<HeapRow> rows =
+        [
+            .. report.Rows.Select((row, index) => row with { Growth = row.Bytes - (before[index]?.Bytes ?? 0) }),
+        ];
+        var gone = unmatched.Values.SelectMany(same => same).Sum(row => (double)row.Bytes - MoveUp(row, rows));
         return report with
         {
             Rows = [.. rows.OrderByDescending(row => row.Growth)],
@@ -42,6 +45,22 @@ internal static class Growth
                 candidates.Remove(match);
             }
         }
+    }
+
+    /// <summary>A field that no longer names a row has left its bytes to the nearest row on its path. That is no growth.</summary>
+    /// <returns>The bytes that this row has taken over.</returns>
+    private static long MoveUp(StoredRow gone, List<HeapRow> rows)
+    {
+        var index = (gone.Path?.Steps ?? [])
+            .Reverse()
+            .Select(step => rows.FindIndex(row => row.Holders is [var only] && only.Name == step))
+            .FirstOrDefault(found => found >= 0, -1);
+        if (index < 0)
+            return 0;
+
+        var moved = Math.Clamp(rows[index].Growth!.Value, 0, Math.Max(0, gone.Bytes));
+        rows[index] = rows[index] with { Growth = rows[index].Growth - moved };
+        return moved;
     }
 
     /// <summary>The order of a joint row's holders depends on their states, which can change.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MemTrace.Tool.Measuring.Dumps;
 using MemTrace.Tool.Measuring.Graph;
 using Microsoft.CodeAnalysis;
 
