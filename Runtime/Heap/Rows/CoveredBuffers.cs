@@ -6,6 +6,9 @@ namespace MemTrace;
 /// <param name="gauged">Those of the fields that a gauge's node is named for.</param>
 internal sealed class CoveredBuffers(HashSet<object> watched, HashSet<object> watchedInDefault, HashSet<object> gauged)
 {
+    /// <summary>Null if there are none, which spares a walk the lookups.</summary>
+    public CoveredBuffers? UnlessEmpty() => watched.Count + watchedInDefault.Count + gauged.Count == 0 ? null : this;
+
     /// <summary>Whether a watch has the buffer, and no gauge of a field has it too.</summary>
     public bool IsOnlyWatched(object buffer) => watched.Contains(buffer) && !gauged.Contains(buffer);
 

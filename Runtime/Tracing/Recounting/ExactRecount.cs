@@ -54,7 +54,7 @@ internal sealed record ExactRecount(
         watched.UnionWith(hosts.FindBuffers(walker));
         var walk = new RootWalk(walker, resolved)
         {
-            Covered = new(watched, FindBuffersOfDefault(node), gauged),
+            Covered = new CoveredBuffers(watched, FindBuffersOfDefault(node), gauged).UnlessEmpty(),
             Sought = gauges.Owners.Union<object>(gauged, ReferenceEqualityComparer.Instance),
             Request = census,
             Process = process,
