@@ -132,7 +132,7 @@ public sealed class RecountFixtureTests(InstalledTool tool)
             async Task<MemoryGrowth> MeasureAsync(string path)
             {
                 using HttpClient client = CreateClient();
-                return await MemoryTrace.Default.MeasureGrowthAsync(() => client.GetStringAsync(path), Services);
+                return await MemoryTrace.Default.MeasureGrowthAsync(() => client.GetStringAsync(path), 128, Services);
             }
 
             public override async ValueTask DisposeAsync()
