@@ -58,7 +58,7 @@ internal sealed class FieldStates
         (shown?.Stores.Select(store => store.CounterSymbol) ?? [])
             .Append(_storage.Contains(slot) ? _storageCounts.Of(slot)?.Counter : null)
             .OfType<ISymbol>()
-            .Select(PlaceSymbols.AsWritten)
+            .Select(AccessSlot.AsWritten)
             .Where(counter => counter is IFieldSymbol or IPropertySymbol)
             .Where(counter => SymbolFacts.Same(counter.ContainingType, slot.Field!.ContainingType))
             .Distinct(SymbolEqualityComparer.Default);

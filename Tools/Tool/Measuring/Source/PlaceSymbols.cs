@@ -16,15 +16,11 @@ internal sealed class PlaceSymbols(LinkedProjects linked)
 
     public IReadOnlySet<string> Assemblies => _projects.Select(same => same.Key).ToHashSet();
 
-    /// <summary>The symbol that the analysis uses for a field: the field itself, its property, or the parameter that it keeps.</summary>
-    public static ISymbol AsWritten(ISymbol member) =>
-        AccessSlot.Of((member is IFieldSymbol field ? CapturedParameters.In(field) : null) ?? member).Field!;
-
     public static IEnumerable<ISymbol> FieldsIn(SourceProject project) =>
         from type in ShapeTable.TypesIn(project.Compilation.Assembly.GlobalNamespace)
         from member in type.GetMembers()
         where member is IFieldSymbol or IEventSymbol
-        select AsWritten(member);
+        select AccessSlot.AsWritten(member);
 
     /// <summary>Null if the source has changed since the program was built.</summary>
     public INamedTypeSymbol? TypeOf(Place place) =>
@@ -33,7 +29,7 @@ internal sealed class PlaceSymbols(LinkedProjects linked)
             .FirstOrDefault(type => type is not null);
 
     /// <summary>One field, or each overload of a method.</summary>
-    public List<ISymbol> MembersOf(Place place) => [.. TypeOf(place)?.GetMembers(place.Member).Select(AsWritten) ?? []];
+    public List<ISymbol> MembersOf(Place place) => [.. TypeOf(place)?.GetMembers(place.Member).Select(AccessSlot.AsWritten) ?? []];
 
     public bool IsCounter(Place place) =>
         MembersOf(place) is [var member] && _projects[place.Assembly].Any(project => project.ContractOf(member).Counts);
