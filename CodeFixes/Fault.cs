@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
@@ -26,7 +27,7 @@ internal sealed class Fault
         Diagnostic = diagnostic;
         Node = node;
         CancellationToken = cancellationToken;
-        Path = PathOf(diagnostic);
+        (CopyFacts, HolderFacts, Path) = (diagnostic.CopyFacts, diagnostic.HolderFacts, [.. diagnostic.PathSteps]);
         // What a field held was acquired anywhere: the path begins at its declaration, and the finding stands where it is lost.
         Acquisition = acquisition
             ?? Path.Where(static step => step.Kind == PathStepKind.Acquisition).Select(step => NodeAt(step.Location)).FirstOrDefault(static origin => origin is ExpressionSyntax or ArgumentSyntax or ParameterSyntax)
@@ -37,6 +38,10 @@ internal sealed class Fault
 
     public Diagnostic Diagnostic { get; }
 
+    public CopyFacts CopyFacts { get; }
+
+    public HolderFacts HolderFacts { get; }
+
     public CancellationToken CancellationToken { get; }
 
     /// <summary>What the diagnostic points at.</summary>
@@ -46,7 +51,7 @@ internal sealed class Fault
     public SyntaxNode Acquisition { get; }
 
     /// <summary>The steps that the finding shows, in their order.</summary>
-    public ImmutableArray<(PathStepKind Kind, Location Location)> Path { get; }
+    public ImmutableArray<PathStep> Path { get; }
 
     /// <summary>The calls around the acquisition that report or release the copy.</summary>
     public MemoryCalls Calls => _calls ??= new MemoryCalls(this);
@@ -70,18 +75,18 @@ internal sealed class Fault
     public Dictionary<SyntaxNode, CodeOrder> Orders { get; } = [];
 
     /// <summary>The kind of the holder that the finding names, or null.</summary>
-    public HolderKind? KindOfHolder => Enum.TryParse(Property(FindingProperties.HolderKind), out HolderKind kind) ? kind : null;
+    public HolderKind? KindOfHolder => HolderFacts.Holder?.Kind;
 
     /// <summary>Whether the finding is about a holder.</summary>
-    public bool IsAtHolder => IsHolderFinding(Diagnostic);
+    public bool IsAtHolder => HolderFacts.Holder is not null;
 
     /// <summary>The holder that the finding names, or the member that has it. Null if it names none.</summary>
-    public ISymbol? Holder => field ??= Property(FindingProperties.Holder) is { } id ? DocumentationCommentId.GetFirstSymbolForDeclarationId(id, Source.Model.Compilation) : null;
+    public ISymbol? Holder => field ??= HolderFacts.Holder?.Id is { } id ? DocumentationCommentId.GetFirstSymbolForDeclarationId(id, Source.Model.Compilation) : null;
 
     /// <summary>The name of the local or parameter that holds the copy.</summary>
     public string? Local => Acquisition is ParameterSyntax parameter ? parameter.Identifier.ValueText
         : IsAtHolder ? (Value?.Parent?.Parent as VariableDeclaratorSyntax)?.Identifier.ValueText
-        : Property(FindingProperties.Local);
+        : CopyFacts.Local;
 
     /// <summary>The copy as a title names it. A field is not the copy: it holds one after another.</summary>
     public string CopyName => Local is { } name && !Source.Model.LookupSymbols(Acquisition.SpanStart, name: name).Any(static symbol => symbol is IFieldSymbol or IPropertySymbol)
@@ -92,26 +97,26 @@ internal sealed class Fault
     public TraceChoice Traces { get; private init; } = new();
 
     /// <summary>The portion that is missing, or concerned.</summary>
-    public MemoryPortion Portion => Enum.TryParse(Property(FindingProperties.Portion), out MemoryPortion portion) ? portion : MemoryPortion.All;
+    public MemoryPortion Portion => CopyFacts.Portion;
 
     /// <summary>Whether the copy itself needs a release. MT1009 has no path that could say so.</summary>
     public bool HasReleaseHalf => Diagnostic.Id == Descriptors.MT1009ReportedAsNumber.Id
         ? Source.Contracts.HasReleaseHalf(ReportingStatements.NamedPlace(this)?.Type ?? Source.Model.GetTypeInfo(Acquisition, CancellationToken).Type)
-        : Property(FindingProperties.HasReleaseHalf) == "true";
+        : CopyFacts.HasReleaseHalf;
 
     /// <summary>Whether a field or parameter without <c>[OwnsMemory]</c> keeps the copy. A release here would come too early.</summary>
-    public bool IsKept => Diagnostic.Properties.ContainsKey(FindingProperties.Keeper);
+    public bool IsKept => CopyFacts.Keeper is not null;
 
     /// <summary>Whether the finding is about a release, and not about a report.</summary>
     public bool IsAboutRelease => Diagnostic.Descriptor.Category == RuleCategory.Releasing;
 
     /// <summary>Where the copy is stored, returned or passed to an owner. No fix may release it on such a path.</summary>
-    public KeptOn KeptOn => Enum.TryParse(Property(FindingProperties.KeptOn), out KeptOn paths) ? paths : KeptOn.NoPath;
+    public KeptOn KeptOn => CopyFacts.KeptOn;
 
     /// <summary>Whether another path reports the copy twice. One more report cannot settle that.</summary>
-    public bool IsAlsoReportedTwice => Diagnostic.Properties.ContainsKey(FindingProperties.AlsoReportedTwice);
+    public bool IsAlsoReportedTwice => CopyFacts.IsAlsoReportedTwice;
 
-    public SubjectKind Subject => Enum.TryParse(Property(FindingProperties.Subject), out SubjectKind kind) ? kind : SubjectKind.Copy;
+    public SubjectKind Subject => CopyFacts.Subject;
 
     /// <summary>Whether calling the method on the copy releases it. The <c>Dispose</c> of a rented buffer needs no attribute.</summary>
     public bool IsReleasedBy(IMethodSymbol method) => Source.Contracts.For(method).ReleasesReceiver || (Subject == SubjectKind.Buffer && method.Name == nameof(IDisposable.Dispose));
@@ -127,9 +132,6 @@ internal sealed class Fault
     /// <summary>Tells the host why a fix has no edit, and what to do instead. The cause completes "The fix is refused, because".</summary>
     public void Refuse(string cause) => Source.Host.OnRejected(Diagnostic, cause);
 
-    /// <summary>The value of one of the <see cref="FindingProperties"/>.</summary>
-    public string? Property(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;
-
     /// <summary>A finding of this document; null where its location is not in it (any more).</summary>
     public static Fault? TryCreate(AnalyzedDocument source, Diagnostic diagnostic, CancellationToken cancellationToken)
     {
@@ -140,14 +142,14 @@ internal sealed class Fault
     }
 
     /// <summary>Whether a diagnostic is an MT1010 or MT1011, or the MT5001 of a holder.</summary>
-    public static bool IsHolderFinding(Diagnostic diagnostic) => diagnostic.Properties.ContainsKey(FindingProperties.Holder);
+    public static bool IsHolderFinding(Diagnostic diagnostic) => diagnostic.HolderFacts.Holder is not null;
 
     /// <summary>Whether the fix of a diagnostic writes, moves or corrects a report.</summary>
     public static bool NeedsReport(Diagnostic diagnostic) =>
         diagnostic.Descriptor.Category == RuleCategory.Reporting && diagnostic.Id != Descriptors.MT1004ReportedTwice.Id;
 
     public static bool HaveSameHolder(Diagnostic one, Diagnostic other) =>
-        one.Properties.TryGetValue(FindingProperties.Holder, out var holder) && other.Properties.Contains(FindingProperties.Holder, holder);
+        (one.HolderFacts.Holder, other.HolderFacts.Holder) is ({ } first, { } second) && first.Id == second.Id;
 
     /// <summary>The same finding, seen from a parameter or an expression that the copy reaches later.</summary>
     public Fault In(SyntaxNode place) => new(Source, Diagnostic, Node, place, CancellationToken) { Traces = Traces };
@@ -170,16 +172,5 @@ internal sealed class Fault
         // The diagnostic may come from an older tree of the same file.
         var isHere = location.IsInSource && location.SourceTree!.FilePath == Source.Root.SyntaxTree.FilePath && Source.Root.FullSpan.Contains(location.SourceSpan);
         return isHere ? Source.Root.FindNode(location.SourceSpan, getInnermostNodeForTie: true) : null;
-    }
-
-    private static ImmutableArray<(PathStepKind, Location)> PathOf(Diagnostic diagnostic)
-    {
-        if (!diagnostic.Properties.TryGetValue(FindingProperties.PathKinds, out var kinds) || string.IsNullOrEmpty(kinds))
-            return [];
-        return
-        [
-            .. kinds!.Split(',')
-                .Zip(diagnostic.AdditionalLocations, static (kind, location) => (Kind: Enum.TryParse(kind, out PathStepKind parsed) ? parsed : PathStepKind.Exit, location)),
-        ];
     }
 }

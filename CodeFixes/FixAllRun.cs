@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
@@ -152,7 +153,7 @@ internal sealed class FixAllRun(MemTraceFix fix, string? key, CancellationToken 
     /// <summary>A field whose content is counted needs no attribute.</summary>
     private bool IsCountedInstead(AnalyzedDocument source, Diagnostic finding) =>
         key is null
-        && finding.Properties.ContainsKey(FindingProperties.Keeper)
+        && finding.CopyFacts.Keeper is not null
         && fix.ProposalsFor(source, finding, cancellationToken).FirstOrDefault() is { } best
         && FixProposal.KeyWithoutTrace(best.Key) is FieldFix.Key or FieldFix.OwnCounterKey;
 }

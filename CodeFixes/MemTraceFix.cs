@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Counting;
@@ -36,7 +36,7 @@ public abstract class MemTraceFix : CodeFixProvider
             return;
         foreach (var diagnostic in context.Diagnostics)
         {
-            if (!ReferencedHolder.IsAtCall(diagnostic))
+            if (!IsAtCall(diagnostic))
             {
                 await RegisterAsync(context, diagnostic, document, diagnostic).ConfigureAwait(false);
                 continue;
@@ -51,7 +51,7 @@ public abstract class MemTraceFix : CodeFixProvider
     /// <summary>The proposals that have an edit. Nothing is compiled or analyzed to find them.</summary>
     internal IEnumerable<FixProposal> ProposalsFor(AnalyzedDocument document, Diagnostic diagnostic, CancellationToken cancellationToken)
     {
-        if (ReferencedHolder.IsAtCall(diagnostic) || Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
+        if (IsAtCall(diagnostic) || Fault.TryCreate(document, diagnostic, cancellationToken) is not { } fault)
             return [];
         var onlyAttributes = BuildProperties.FixesOnlyAttributes(document.Document.Project.AnalyzerOptions);
         var purity = new Purity(document, cancellationToken);
@@ -78,6 +78,8 @@ public abstract class MemTraceFix : CodeFixProvider
 
     /// <summary>What the fix would do, the best first; none where it knows nothing to do.</summary>
     private protected abstract IEnumerable<FixProposal> Propose(Fault fault);
+
+    private static bool IsAtCall(Diagnostic finding) => finding.HolderFacts.Place is not null;
 
     /// <summary>Each edit that is tried costs an analysis of the file, so none is tried twice.</summary>
     private static IEnumerable<SourceEdit> Distinct(IEnumerable<SourceEdit> edits)
@@ -106,7 +108,7 @@ public abstract class MemTraceFix : CodeFixProvider
                 continue;
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
-            var key = ReferencedHolder.IsAtCall(shown) ? null : proposal.Key;
+            var key = IsAtCall(shown) ? null : proposal.Key;
             var title = best is { OutlivesDispose: true } ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
             if (best is { HasUnreadCounter: true })
                 title += ", which nothing reads yet";

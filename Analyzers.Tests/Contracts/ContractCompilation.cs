@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Xunit;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules.Driver;
+using MemTrace.Analyzers.Findings.Driver;
 
 namespace MemTrace.Analyzers.Tests.Contracts;
 

@@ -49,7 +49,7 @@ public sealed class CarrierChainTests
         // A single field is shown only if no uncounted field lies before it.
         var warned = findings
             .Where(finding => finding.DefaultSeverity == DiagnosticSeverity.Warning)
-            .Select(finding => finding.Properties.GetValueOrDefault(FindingProperties.Holder) ?? finding.Id)
+            .Select(finding => finding.HolderFacts.Holder?.Id ?? finding.Id)
             .Where(holder => !uncounted[false].Contains(holder))
             .Order();
         Assert.True(

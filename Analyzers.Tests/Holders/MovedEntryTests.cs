@@ -1,5 +1,5 @@
 using System.Globalization;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;
 using MemTrace.Tool.Projects;

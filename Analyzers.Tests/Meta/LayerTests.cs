@@ -1,3 +1,5 @@
+using MemTrace.Analyzers.Findings.Driver;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -36,6 +38,7 @@ public class LayerTests
         "Counters.Members",
         "Counters.Entries",
         "Holders",
+        "Findings",
         "Rules",
     ];
 
@@ -99,12 +102,48 @@ public class LayerTests
                 "Paths.Inference",
                 "Paths.Members",
                 "Counters.Members",
-                "Rules.Driver",
+                "Findings.Driver",
             ])
             from type in tree.GetRoot().DescendantNodes().OfType<TypeDeclarationSyntax>()
             where type.Modifiers.Any(SyntaxKind.PartialKeyword)
             select type.Identifier.Text
         );
+
+    /// <summary>Rules, fixes and commands get findings from the list, where the two engines have been reconciled.</summary>
+    [Theory]
+    [InlineData("Analyzers/Rules")]
+    [InlineData("CodeFixes")]
+    [InlineData("Tools/Tool")]
+    public void Only_the_list_reads_the_findings_of_an_engine(string folder)
+    {
+        string[] unreconciled =
+        [
+            nameof(PathMatch),
+            nameof(PathMatch.Refutes),
+            nameof(PathMatch.About),
+            nameof(PathMatch.FindingsIn),
+            nameof(PathMatch.StoresOfCopy),
+            nameof(PathAnalysis),
+            nameof(GroupFindings),
+            nameof(FindingBuilder),
+            nameof(DistinctVerdicts),
+        ];
+
+        Assert.Empty(
+            from path in Directory.GetFiles(
+                Path.Combine(Repository.Folder, folder),
+                "*.cs",
+                SearchOption.AllDirectories
+            )
+            from name in CSharpSyntaxTree
+                .ParseText(File.ReadAllText(path))
+                .GetRoot()
+                .DescendantNodes()
+                .OfType<IdentifierNameSyntax>()
+            where unreconciled.Contains(name.Identifier.Text)
+            select $"{path}: {name}"
+        );
+    }
 
     /// <summary>Whether a name is that of a layer, in full or as the start of a qualified type name.</summary>
     private static bool Names(SyntaxNode node, string layer) =>

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Coverage;
@@ -67,7 +68,11 @@ internal static class ProgramCoverage
         AssertAgreesWithComments(
             program,
             coverage,
-            SharedAnalysis.Of(compilation, options).Holders(token).In(_ => true, token)
+            SharedAnalysis
+                .Of(compilation, options)
+                .Holders(token)
+                .In(_ => true, token)
+                .Select(finding => FindingDiagnostic.Create(finding))
         );
     }
 

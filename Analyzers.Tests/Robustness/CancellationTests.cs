@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules.Driver;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Robustness;

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -28,9 +29,7 @@ public sealed class OwnCacheFixTests
 
         // A counter is unused once its only update has gone to the right one. The analysis may not know that a count covers a send.
         Assert.DoesNotContain(await workspace.FindingsAsync(), finding =>
-            IsFaultOrDoubt(finding)
-            && !finding.Properties.ContainsKey(FindingProperties.IdleCounter)
-            && !IsUndecidedSend(finding)
+            IsFaultOrDoubt(finding) && !finding.CopyFacts.IsIdleCounter && !IsUndecidedSend(finding)
         );
         OwnCacheRun corrected = await OwnCacheRun.OfAsync(workspace);
         Assert.Empty(corrected.Miscounts);
@@ -59,7 +58,7 @@ public sealed class OwnCacheFixTests
     }
 
     private static bool IsUndecidedSend(Diagnostic finding) =>
-        finding.Id == "MT5001" && finding.Properties.GetValueOrDefault(FindingProperties.HolderKind) == "Await";
+        finding.Id == "MT5001" && finding.HolderFacts.Holder?.Kind == HolderKind.Await;
 
     private static bool IsFaultOrDoubt(Diagnostic finding) =>
         finding.Severity == DiagnosticSeverity.Warning || finding.Id == "MT5001";

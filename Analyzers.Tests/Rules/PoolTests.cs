@@ -253,9 +253,7 @@ public sealed class PoolTests
 
         Assert.Equal(
             [("MT2001", "array"), ("MT2001", "owner")],
-            (await workspace.FindingsAsync()).Select(finding =>
-                (finding.Id, finding.Properties[FindingProperties.Local])
-            )
+            (await workspace.FindingsAsync()).Select(finding => (finding.Id, finding.CopyFacts.Local))
         );
     }
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Support;
 using Xunit;
@@ -101,15 +101,14 @@ public sealed class SharedAnalysisTests
     }
 
     [Fact]
-    public void Findings_OfAFile_AreKeptByItsOptions()
+    public void Findings_OfAFile_AreComputedOnce()
     {
         var compilation = ContractCompilation.Create("class C { [TracksMemory] object M() => this; void Leak() => M(); }");
         var analysis = SharedAnalysis.Of(compilation, new([]));
-        var model = compilation.GetSemanticModel(compilation.SyntaxTrees[0]);
-        Assert.Same(FindingWith(FlowOptions.Default), FindingWith(FlowOptions.Default));
-        Assert.NotSame(FindingWith(FlowOptions.Default), FindingWith(new FlowOptions(AllExceptions: true)));
+        Assert.Same(Found().Facts, Found().Facts);
 
-        Finding FindingWith(FlowOptions options) => Assert.Single(analysis.Findings(model, options, TestContext.Current.CancellationToken));
+        PathFinding Found() => Assert.IsType<PathFinding>(Assert.Single(
+            analysis.Findings.In(compilation.SyntaxTrees[0], Descriptors.MT1001NeverReported, TestContext.Current.CancellationToken)));
     }
 
     [Theory]

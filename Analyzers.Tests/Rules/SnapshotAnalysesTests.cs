@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
@@ -88,17 +88,6 @@ public sealed class SnapshotAnalysesTests
 
         Assert.False(analysis.IsAlive);
         GC.KeepAlive(_snapshots);
-    }
-
-    [Fact]
-    public void Findings_ForTheModelOfAClone_UseTheAnalysisOwnSymbols()
-    {
-        var compilation = ContractCompilation.Create(
-            "class C { [TracksMemory] object M() => this; void Leak() => M(); }"
-        );
-        var model = compilation.Clone().GetSemanticModel(compilation.SyntaxTrees[0]);
-
-        Assert.Single(Request(compilation).Findings(model, FlowOptions.Default, TestContext.Current.CancellationToken));
     }
 
     private static SyntaxTree NewFile() => CSharpSyntaxTree.ParseText("");

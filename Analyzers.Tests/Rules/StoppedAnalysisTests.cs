@@ -1,6 +1,6 @@
 using System.Globalization;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Rules.Configuration;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;

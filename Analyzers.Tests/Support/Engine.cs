@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Support;
@@ -11,7 +11,7 @@ namespace MemTrace.Analyzers.Tests.Support;
 internal static class Engine
 {
     /// <summary>The findings in a program. Fails the test if it does not compile, or if the analysis throws.</summary>
-    public static ImmutableArray<Finding> Analyze(string source, FlowOptions? options = null)
+    public static ImmutableArray<PathFinding> Analyze(string source, FlowOptions? options = null)
     {
         CancellationToken token = TestContext.Current.CancellationToken;
         var (compilation, tree) = TestCompilation.Create(source);

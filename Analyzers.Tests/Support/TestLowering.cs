@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Lowering;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Support;

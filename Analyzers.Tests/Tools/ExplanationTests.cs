@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Coverage;

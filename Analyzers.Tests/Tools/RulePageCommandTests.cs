@@ -9,7 +9,7 @@ public sealed class RulePageCommandTests
     [Fact]
     public async Task Explain_PrintsThePageOfEachRule_WithoutLinks()
     {
-        foreach (var rule in AnalyzerRules.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Distinct())
+        foreach (var rule in AnalyzerRules.All.Distinct())
         {
             var page = await OutputAsync("explain", rule.Id.ToLowerInvariant());
 

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Tool.Baselines;
 using Microsoft.CodeAnalysis;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;

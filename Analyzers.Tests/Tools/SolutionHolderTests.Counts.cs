@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool.Baselines;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
@@ -375,7 +375,7 @@ public sealed partial class SolutionHolderTests : IDisposable
     {
         var projects = Layers();
         Assert.DoesNotContain(SolutionHolders.Analyze(projects).In(_ => true, HolderRun.Token), found =>
-            found.Id == "MT1010"
+            found.Rule.Id == "MT1010"
         );
 
         var accepted = Baseline.Write(await CheckAsync(projects)).Accepted;

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
@@ -12,11 +13,11 @@ internal static class FindingMessage
     private const string CountLength = "Add its length to a [CountsMemory] counter, a budget or a trace, and subtract that after its last use";
 
     /// <summary>The arguments of the message of the finding's rule, in order.</summary>
-    public static object[] Arguments(Finding finding) => finding.Kind switch
+    public static object[] Arguments(PathFinding finding) => finding.Kind switch
     {
         FindingKind.PartlyReported => [Copy(finding) + " is", Reason(finding), Missing(finding), $"Count the whole copy{WithReport(finding, " instead")}"],
-        FindingKind.ReportedTwice when finding.Properties.TryGetValue(FindingProperties.CountsAgain, out var owner) =>
-            [CopyWithVerb(finding), $": the [OwnsMemory] of {Quoted(owner!)} promises a count after the store", $"To keep the count here, give {Quoted(owner!)} [OwnsMemory(MemoryPortion.None)]"],
+        FindingKind.ReportedTwice when finding.Facts.CountsAgain is { } owner =>
+            [CopyWithVerb(finding), $": the [OwnsMemory] of {Quoted(owner)} promises a count after the store", $"To keep the count here, give {Quoted(owner)} [OwnsMemory(MemoryPortion.None)]"],
         FindingKind.ReportedTwice => [CopyWithVerb(finding), Reason(finding), finding.Calls?.Report is { } once ? $"Count it only once, with a single call of '{once}'" : "Count it only once"],
         FindingKind.HeldAcrossSuspension when finding.Kept?.Field is { } queue =>
             [$"{CopyWithVerb(finding)} kept in {Quoted(MemberWords.Of(queue))}", Reason(finding), $"Count the copy before it is stored{WithReport(finding, before: ",")}, so that its owner only has to release it"],
@@ -27,7 +28,7 @@ internal static class FindingMessage
         FindingKind.WrongAmount =>
         [
             finding.Amount!,
-            "number of bytes in " + Copy(finding) + Which(finding.Portion),
+            "number of bytes in " + Copy(finding) + Which(finding.Facts.Portion),
             Reason(finding),
             WithReport(finding) is { Length: > 0 } report ? $"Count the copy itself{report}, in place of a number" : "Use the copy itself or its current byte count",
         ],
@@ -77,7 +78,7 @@ internal static class FindingMessage
         _ => [CopyWithVerb(finding), Reason(finding)],
     };
 
-    private static object[] BrokenContract(Finding finding)
+    private static object[] BrokenContract(PathFinding finding)
     {
         var subject = Quoted(finding.Subject);
         if (finding.Duty is not { } duty)
@@ -102,20 +103,20 @@ internal static class FindingMessage
     private static string With(string? call) => call is null ? "" : " with " + Quoted(call);
 
     /// <summary>Such as <c> with 'trace.Report(batch)'</c>. Empty if no such call applies.</summary>
-    private static string WithReport(Finding finding, string after = "", string before = "") =>
-        finding.Calls?.Report is { } call && (finding.Portion == MemoryPortion.All || finding.Kind == FindingKind.PartlyReported)
+    private static string WithReport(PathFinding finding, string after = "", string before = "") =>
+        finding.Calls?.Report is { } call && (finding.Facts.Portion == MemoryPortion.All || finding.Kind == FindingKind.PartlyReported)
             ? before + With(call) + after
             : "";
 
-    private static string WithDispose(Finding finding, string before = "") =>
+    private static string WithDispose(PathFinding finding, string before = "") =>
         finding is { Calls: { } calls, NeedsSubtraction: false } ? $"{before} with {(finding.IsAtRemoval || finding.IsContent ? "" : "'using' or ")}'{calls.Dispose}'" : "";
 
-    private static object[] Loss(Finding finding, string subject, string advice)
+    private static object[] Loss(PathFinding finding, string subject, string advice)
     {
         // The keeper may still use the copy, so a release at this place would be bad advice.
         var (portion, alternative) = finding.Kind == FindingKind.NotReleasedOnEveryPath
             ? (MemoryPortion.None, $"which must then release the {Noun(finding)}")
-            : (finding.Portion, $"or count the {Noun(finding)} here{WithReport(finding)}");
+            : (finding.Facts.Portion, $"or count the {Noun(finding)} here{WithReport(finding)}");
         var attribute = portion == MemoryPortion.All ? "[OwnsMemory]" : $"[OwnsMemory(MemoryPortion.{portion})]";
         var place = finding.Keeper switch
         {
@@ -129,17 +130,17 @@ internal static class FindingMessage
             : [subject, $": it is {place}, which does not own it", $"Add {attribute} to {Quoted(finding.Keeper!.Name)}, {alternative}{MissingPackage(finding)}"];
     }
 
-    private static string MissingPackage(Finding finding) => finding.ProjectWithoutAttributes is { } project
+    private static string MissingPackage(PathFinding finding) => finding.ProjectWithoutAttributes is { } project
         ? $". {Quoted(project)} cannot use the attribute yet: add the MemTrace.Analyzers package to that project, or use an annotation file"
         : "";
 
-    private static string Noun(Finding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
+    private static string Noun(PathFinding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
 
-    private static string CopyWithVerb(Finding finding) => finding.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
-        ? "The bytes of " + Copy(finding, inSentence: true) + Which(finding.Portion) + " are"
+    private static string CopyWithVerb(PathFinding finding) => finding.Facts.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
+        ? "The bytes of " + Copy(finding, inSentence: true) + Which(finding.Facts.Portion) + " are"
         : Copy(finding) + " is";
 
-    private static string Copy(Finding finding, bool inSentence = false)
+    private static string Copy(PathFinding finding, bool inSentence = false)
     {
         var article = inSentence || finding.Kind == FindingKind.WrongAmount ? "the" : "The";
         if (finding.IsContent)
@@ -149,9 +150,9 @@ internal static class FindingMessage
         return article + " copy" + (Source(finding) is { } source ? " " + source : "");
     }
 
-    private static string From(Finding finding) => Source(finding) is { } source ? $" ({source})" : "";
+    private static string From(PathFinding finding) => Source(finding) is { } source ? $" ({source})" : "";
 
-    private static string? Source(Finding finding) => finding switch
+    private static string? Source(PathFinding finding) => finding switch
     {
         { CopiedFrom: { } cache, Origin: "" } => $"from {Quoted(cache)}",
         { CopiedFrom: { } cache } => $"from {Quoted(cache)} through {Quoted(finding.Origin)}",
@@ -159,7 +160,7 @@ internal static class FindingMessage
         _ => $"from {Quoted(finding.Origin)}",
     };
 
-    private static string Missing(Finding finding) => Which(finding.Portion) is { Length: > 0 } which ? ". The count leaves out the bytes" + which : "";
+    private static string Missing(PathFinding finding) => Which(finding.Facts.Portion) is { Length: > 0 } which ? ". The count leaves out the bytes" + which : "";
 
     private static string Which(MemoryPortion portion) => portion switch
     {
@@ -168,7 +169,7 @@ internal static class FindingMessage
         _ => "",
     };
 
-    private static string Reason(Finding finding)
+    private static string Reason(PathFinding finding)
     {
         var reason = finding.Reason;
         return reason.Length == 0 || reason[0] is ',' or ':' or ';' ? reason : " " + reason;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

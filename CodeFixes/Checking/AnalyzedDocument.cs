@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
@@ -20,14 +20,6 @@ namespace MemTrace.CodeFixes.Checking;
 /// <summary>A document with what the rules and the compiler find wrong in it, which is computed when it is first asked for.</summary>
 internal sealed class AnalyzedDocument
 {
-    private static readonly ImmutableArray<DiagnosticAnalyzer> Rules =
-    [
-        .. typeof(MemTraceAnalyzer).Assembly.GetTypes()
-            .Where(static type => !type.IsAbstract && typeof(MemTraceAnalyzer).IsAssignableFrom(type))
-            .OrderBy(static type => type.Name, StringComparer.Ordinal)
-            .Select(static type => (DiagnosticAnalyzer)Activator.CreateInstance(type)),
-    ];
-
     private readonly ConcurrentDictionary<(SyntaxNode, Type), object> _summaries = new();
     private readonly AnalyzerOptions _options;
     private ImmutableArray<Diagnostic> _shown;
@@ -71,6 +63,8 @@ internal sealed class AnalyzedDocument
 
     public UnconstructedObjects Unconstructed => field ??= new(
         [Model.Compilation, .. Model.Compilation.References.OfType<CompilationReference>().Select(static other => other.Compilation).OfType<CSharpCompilation>()], CancellationToken.None);
+
+    private SharedAnalysis Analysis => SharedAnalysis.OfSnapshot(Model.Compilation, _options);
 
     /// <summary>Opens a document; null where it is no C#.</summary>
     public static Task<AnalyzedDocument?> OfAsync(Document document, CancellationToken cancellationToken) => OfAsync(document, FixHost.OwnProject, cancellationToken);
@@ -116,7 +110,7 @@ internal sealed class AnalyzedDocument
     {
         if (_shown.IsDefault)
         {
-            var reported = await FindingsAsync(Model, _options, cancellationToken).ConfigureAwait(false);
+            var reported = await ReportedAsync(cancellationToken).ConfigureAwait(false);
             var ofHost = await HoldersOfHostAsync(cancellationToken).ConfigureAwait(false);
             _shown = [.. Union(reported, ofHost.Select(holder => ProjectDiagnostics.Filter(holder, Model.Compilation)).OfType<Diagnostic>())];
         }
@@ -140,7 +134,7 @@ internal sealed class AnalyzedDocument
 
     /// <summary>The holders in all files that the host sees.</summary>
     public async Task<HolderFindings> AllHoldersAsync(CancellationToken cancellationToken) =>
-        await HostAnalysisAsync(cancellationToken).ConfigureAwait(false) ?? OwnHolders(cancellationToken);
+        await HostAnalysisAsync(cancellationToken).ConfigureAwait(false) ?? Analysis.Holders(cancellationToken);
 
     /// <summary>The compiler's warnings and errors.</summary>
     public ImmutableArray<Diagnostic> Problems(CancellationToken cancellationToken)
@@ -152,32 +146,28 @@ internal sealed class AnalyzedDocument
 
     /// <summary>The releases in this file on a path that also stores the copy, returns it or passes it to an owner.</summary>
     public IEnumerable<Location> ReleasesOfKeptCopies(CancellationToken cancellationToken) =>
-        Analysis(cancellationToken).ReleasesOfKeptCopies.Where(release => release.SourceTree == Model.SyntaxTree);
-
-    private GroupFindings Analysis(CancellationToken cancellationToken) =>
-        SharedAnalysis.OfSnapshot(Model.Compilation, _options).OfGroup(Model, AnalysisOptions.For(_options.AnalyzerConfigOptionsProvider, Model.SyntaxTree), cancellationToken);
+        Analysis.Findings.ReleasesOfKeptCopies(Model.SyntaxTree, cancellationToken);
 
     /// <summary>The undecided copies of this file. Each is placed where it is made, because it may be lost in another member or file.</summary>
     private IEnumerable<Diagnostic> Undecided(CancellationToken cancellationToken)
     {
-        return Analysis(cancellationToken).Findings
-            .Where(static finding => finding.Kind == FindingKind.Undecided)
+        return Analysis.Findings.DoubtsAround(Model.SyntaxTree, cancellationToken)
             .Select(finding => finding is { IsContent: false, Path: [var made] } && made.Location.SourceTree == Model.SyntaxTree ? finding with { Location = made.Location } : finding)
             .Where(finding => finding.Location.SourceTree == Model.SyntaxTree)
-            .Select(static finding => FindingDiagnostic.Create(Descriptors.MT5001CouldNotBeChecked, finding));
+            .Select(static finding => FindingDiagnostic.Create(finding));
     }
 
     private async Task<IEnumerable<Diagnostic>> UndecidedHoldersAsync(CancellationToken cancellationToken)
     {
-        var own = OwnHolders(cancellationToken).In(file => file == Model.SyntaxTree, cancellationToken);
+        var own = InThisFile(Analysis.Holders(cancellationToken), cancellationToken);
         return Union([.. own], await HoldersOfHostAsync(cancellationToken).ConfigureAwait(false)).Where(static finding => finding.Id == Descriptors.MT5001CouldNotBeChecked.Id);
     }
 
     private async Task<IEnumerable<Diagnostic>> HoldersOfHostAsync(CancellationToken cancellationToken) =>
-        (await HostAnalysisAsync(cancellationToken).ConfigureAwait(false))?.In(file => file == Model.SyntaxTree, cancellationToken) ?? [];
+        await HostAnalysisAsync(cancellationToken).ConfigureAwait(false) is { } holders ? InThisFile(holders, cancellationToken) : [];
 
-    private HolderFindings OwnHolders(CancellationToken cancellationToken) =>
-        SharedAnalysis.OfSnapshot(Model.Compilation, _options).Holders(cancellationToken);
+    private IEnumerable<Diagnostic> InThisFile(HolderFindings holders, CancellationToken cancellationToken) =>
+        holders.In(file => file == Model.SyntaxTree, cancellationToken).Select(static finding => FindingDiagnostic.Create(finding));
 
     /// <summary>The host keeps only its latest analysis, and a check compares two.</summary>
     private async Task<HolderFindings?> HostAnalysisAsync(CancellationToken cancellationToken) =>
@@ -198,9 +188,9 @@ internal sealed class AnalyzedDocument
         return new AnalyzedDocument(document, text, root, model, contracts ?? MemoryContracts.Empty(model.Compilation), host);
     }
 
-    private static async Task<ImmutableArray<Diagnostic>> FindingsAsync(SemanticModel model, AnalyzerOptions options, CancellationToken cancellationToken)
+    private async Task<ImmutableArray<Diagnostic>> ReportedAsync(CancellationToken cancellationToken)
     {
-        var analysis = model.Compilation.WithAnalyzers(Rules, options);
+        var (model, analysis) = (Model, Model.Compilation.WithAnalyzers(AllRules.Reading(Analysis), _options));
         if (model.SyntaxTree.Options.DocumentationMode != DocumentationMode.None)
             return await analysis.GetAnalyzerSemanticDiagnosticsAsync(model, filterSpan: null, cancellationToken).ConfigureAwait(false);
 

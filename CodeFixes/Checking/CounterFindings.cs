@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -20,8 +21,7 @@ internal static class CounterFindings
             return null;
 
         var place = finding.Location.SourceTree?.GetRoot().FindNode(finding.Location.SourceSpan);
-        finding.Properties.TryGetValue(FindingProperties.Local, out var name);
-        return (place?.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText, name);
+        return (place?.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText, finding.CopyFacts.Local);
     }
 
     public static bool HaveSameCounter(Diagnostic one, Diagnostic other) =>

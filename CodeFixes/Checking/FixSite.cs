@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
@@ -62,11 +63,7 @@ internal sealed class FixSite
     /// <summary>Whether the candidate is a fix for a holder or a counter, which may do nothing but count.</summary>
     public bool MustOnlyCount =>
         Candidate!.Proposal is { CopiesBorrow: false, EditsOnlyAttributes: false }
-        && (
-            Fault.IsHolderFinding(Original)
-            || Original.Id == Descriptors.MT2008CounterMismatch.Id
-            || Original.Properties.Contains(FindingProperties.HolderKind, nameof(HolderKind.Field))
-        );
+        && (Fault.IsHolderFinding(Original) || Original.Id == Descriptors.MT2008CounterMismatch.Id);
 
     /// <summary>Whether the candidate did its job, given what is left of the finding.</summary>
     public bool IsProgress(Diagnostic? left) =>
@@ -89,12 +86,12 @@ internal sealed class FixSite
 
         // A doubt about a copy or another counter cannot hide a finding of this counter.
         var counter = CounterFindings.CounterOf(Finding!);
-        return counter is null || doubt.Properties.Contains(FindingProperties.Local, counter.Value.Name);
+        return counter is null || doubt.CopyFacts.Local == counter.Value.Name;
     }
 
     /// <summary>The analysis knows collections apart from the fix. If it cannot confirm the new updates, they may be wrong.</summary>
     private bool IsAboutNewCounter(Diagnostic doubt) =>
-        Candidate!.Edit.NewCounter is { } counter && doubt.Properties.Contains(FindingProperties.Local, counter);
+        Candidate!.Edit.NewCounter is { } counter && doubt.CopyFacts.Local == counter;
 
     public bool IsAboutSameHolder(Diagnostic other) => Fault.HaveSameHolder(Finding!, other);
 
@@ -123,8 +120,8 @@ internal sealed class FixSite
     /// <summary>One variable can hold copies from several places. Only one of them is named where they are reported or released twice.</summary>
     private bool IsRepeatOfSameVariable(Diagnostic other) =>
         IsRepeat(other)
-        && Finding!.Properties.TryGetValue(FindingProperties.Local, out var variable)
-        && other.Properties.Contains(FindingProperties.Local, variable)
+        && Finding!.CopyFacts.Local is { } variable
+        && other.CopyFacts.Local == variable
         && _source.MemberAt(other.Location.SourceSpan.Start) == Member;
 
     private static bool IsRepeat(Diagnostic finding) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules;
@@ -18,7 +19,7 @@ internal static class HiddenHolders
         DiagnosticChanges changes
     ) =>
         from warning in vanished
-        where !IsDoubt(warning) && warning.Properties.Contains(FindingProperties.HolderKind, nameof(HolderKind.Field))
+        where !IsDoubt(warning) && warning.HolderFacts.Holder?.Kind == HolderKind.Field
         from doubt in added.Where(IsDoubt)
         where Fault.HaveSameHolder(warning, doubt) || HasStoreOf(warning, changes.OldMember(doubt.Location))
         let line = warning.Location.GetLineSpan().StartLinePosition.Line + 1

@@ -1,10 +1,11 @@
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes.Checking;
 
-/// <summary>The project that shows a <see cref="ReferencedHolder"/>. The fix edits the holder's file, and this project checks it.</summary>
+/// <summary>The project that shows one of the <see cref="ReferencedHolders"/>. The fix edits the holder's file, and this project checks it.</summary>
 internal sealed class OpenProjectHost(ProjectId open) : FixHost
 {
     /// <summary>The holder's file, and the finding there. Null if the finding is out of date, or the file cannot be edited.</summary>
@@ -15,12 +16,16 @@ internal sealed class OpenProjectHost(ProjectId open) : FixHost
     )
     {
         var analysis = await AnalysisAsync(solution, cancellationToken).ConfigureAwait(false);
-        var holder = analysis.ReferencedHolders(cancellationToken).FirstOrDefault(one => one.IsShownBy(atCall));
+
+        // One call can lead to several holders.
+        var holder = analysis
+            .Findings.AtCalls(cancellationToken)
+            .FirstOrDefault(one => one.Rule.Id == atCall.Id && HolderFacts.Of(one).Place == atCall.HolderFacts.Place);
         return
-            holder is { AtHolder: var finding }
-            && solution.GetDocument(finding.Location.SourceTree) is { } document and not SourceGeneratedDocument
+            holder is not null
+            && solution.GetDocument(holder.Location.SourceTree) is { } document and not SourceGeneratedDocument
             && await AnalyzedDocument.OfAsync(document, this, cancellationToken).ConfigureAwait(false) is { } file
-            ? (file, finding)
+            ? (file, FindingDiagnostic.Create(holder with { Call = null }))
             : null;
     }
 

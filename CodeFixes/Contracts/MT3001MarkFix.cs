@@ -11,7 +11,7 @@ public sealed class MT3001MarkFix() : MemTraceFix("MT3001", "MT5001")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        if (fault.Diagnostic.Id == "MT3001" || fault.Property(FindingProperties.LacksTracks) is not null)
+        if (fault.Diagnostic.Id == "MT3001" || fault.CopyFacts.LacksTracks)
             yield return HandOn.Proposal(fault, fault.Node);
     }
 }

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
@@ -105,16 +106,14 @@ internal static class Ownership
     private static IEnumerable<ISymbol> KeepersOf(Fault fault)
     {
         if (
-            fault.Property(FindingProperties.Keeper) is not { } id
+            fault.CopyFacts.Keeper is not { Member: { } id, Parameter: var name }
             || DocumentationCommentId.GetFirstSymbolForDeclarationId(id, fault.Source.Model.Compilation)
                 is not { } member
         )
             return [];
         if (member is not IMethodSymbol method)
             return WithBases(member);
-        return method.Parameters.FirstOrDefault(one =>
-            one.Name == fault.Property(FindingProperties.KeeperParameter)
-        ) switch
+        return method.Parameters.FirstOrDefault(one => one.Name == name) switch
         {
             null => [],
             { IsImplicitlyDeclared: true } when method.AssociatedSymbol is { } property => WithBases(property),

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Lowering;
-using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Project = MemTrace.Analyzers.Paths.Lowering.Project;

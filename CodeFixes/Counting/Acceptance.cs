@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
 using MemTrace.CodeFixes.Editing;

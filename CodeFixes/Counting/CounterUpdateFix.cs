@@ -32,7 +32,7 @@ internal static class CounterUpdateFix
 
     private static IEnumerable<SourceEdit> Edits(Fault fault, CollectionChange change, Pairing pairing)
     {
-        var hasNoUpdate = fault.Property(FindingProperties.Uncounted) is not null;
+        var hasNoUpdate = fault.CopyFacts.Uncounted is not null;
 
         // A second update beside one of the wrong account would hide the finding, and leave that account wrong.
         if (hasNoUpdate && StrayUpdates(fault, change, pairing.Account).ToList() is [_, ..] strays)

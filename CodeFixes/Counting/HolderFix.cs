@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Borrows;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;

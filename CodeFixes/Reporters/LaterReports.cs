@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
@@ -24,12 +25,9 @@ internal static class LaterReports
 
     /// <summary>Whether the finding is the report of a copy that should arrive counted.</summary>
     public static bool IsOne(Diagnostic finding) =>
-        finding.Id == Descriptors.MT1004ReportedTwice.Id
-        && finding.Properties.ContainsKey(FindingProperties.ArrivesCounted);
+        finding.Id == Descriptors.MT1004ReportedTwice.Id && finding.CopyFacts.ArrivesCounted;
 
     /// <summary>Whether the finding lacks a report of a copy that goes on to other code.</summary>
     private static bool MayReach(Diagnostic finding) =>
-        ReportAtStore.LacksReport(finding)
-        && finding.Properties.TryGetValue(FindingProperties.KeptOn, out var paths)
-        && paths != nameof(KeptOn.NoPath);
+        ReportAtStore.LacksReport(finding) && finding.CopyFacts.KeptOn != KeptOn.NoPath;
 }

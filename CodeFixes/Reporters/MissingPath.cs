@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -28,7 +28,7 @@ internal sealed class RefusedCalls(Fault fault, Func<Fault, CopyPlace, IEnumerab
     private IEnumerable<Refusal> Refusals()
     {
         var function = Bodies.Around(fault.Acquisition);
-        foreach (var (kind, location) in fault.Path.Reverse())
+        foreach (var (kind, location, _) in fault.Path.Reverse())
         {
             var node = fault.NodeAt(location);
             if (node is null || Bodies.Around(node) != function)

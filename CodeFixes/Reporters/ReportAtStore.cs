@@ -1,5 +1,5 @@
-using System.Globalization;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Contracts;
@@ -23,7 +23,7 @@ internal static class ReportAtStore
     /// <summary>Whether a field answers for the report of the copy. A report where the copy leaves would hide that it has waited uncounted.</summary>
     public static bool AppliesTo(Diagnostic finding) =>
         (LacksReport(finding) || finding.Id == Descriptors.MT1006HeldAcrossSuspension.Id)
-        && finding.Properties.ContainsKey(FindingProperties.ReportingOwner);
+        && finding.CopyFacts.ReportingOwner is not null;
 
     public static IEnumerable<FixProposal> Proposals(Fault fault)
     {
@@ -76,14 +76,7 @@ internal static class ReportAtStore
 
     private static (ISymbol Owner, SyntaxNode Declaration)? OwnerOf(Fault fault)
     {
-        if (
-            !int.TryParse(
-                fault.Property(FindingProperties.ReportingOwner),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var position
-            )
-        )
+        if (fault.CopyFacts.ReportingOwner?.Position is not { } position)
             return null;
         var name = fault.Source.Root.FindToken(position).Parent!;
         return

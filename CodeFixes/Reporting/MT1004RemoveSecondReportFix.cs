@@ -16,7 +16,7 @@ public sealed class MT1004RemoveSecondReportFix() : MemTraceFix("MT1004")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
-        foreach (var proposal in fault.Property(FindingProperties.CountsAgain) is null ? [] : ReportAtStore.Proposals(fault))
+        foreach (var proposal in fault.CopyFacts.CountsAgain is null ? [] : ReportAtStore.Proposals(fault))
             yield return proposal;
         yield return new FixProposal($"Remove the duplicate count of {fault.CopyName}", "MemTrace.MT1004.Remove", Removals(fault)) { MayTakeSeveral = true };
     }

@@ -1,6 +1,7 @@
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
@@ -32,7 +33,7 @@ public sealed class AnalysisCountTests
         var shown = holders.In(_ => true, Descriptors.MT1010UncountedHolder, HolderRun.Token);
 
         Assert.Equal(3, holders.Holders.Count(holder => holder.Symbol.Name == "_kept"));
-        Assert.All(shown.Select(holders.Projects.Localize), Assert.Null);
+        Assert.All(shown.Select(finding => holders.Projects.Localize(FindingDiagnostic.Create(finding))), Assert.Null);
         Assert.Equal(expected, runs);
     }
 

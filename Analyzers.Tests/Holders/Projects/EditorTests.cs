@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.CodeFixes.Checking;
-using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
@@ -156,7 +156,7 @@ public sealed class EditorTests : IDisposable
     }
 
     private async Task<ImmutableArray<Diagnostic>> FindingsAsync(string project) =>
-        (await _solution.DocumentOf(project).FindingsAsync(AnalyzerRules.Analyzers)).RemoveAll(finding =>
+        (await _solution.DocumentOf(project).FindingsAsync(AllRules.Reading(analysis: null))).RemoveAll(finding =>
             finding.Severity < DiagnosticSeverity.Warning
         );
 

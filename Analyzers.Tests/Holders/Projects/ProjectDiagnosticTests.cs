@@ -140,6 +140,6 @@ public class ProjectDiagnosticTests
 
     private static bool IsSuppressed(LinkedProjects linked, Diagnostic finding) =>
         ProjectDiagnostics
-            .SuppressedInSource([finding], linked.OwnerOf(finding.Location.SourceTree)!)
+            .SuppressedInSource(finding.Descriptor, [finding.Location], linked.OwnerOf(finding.Location.SourceTree)!)
             .Contains(finding.Location);
 }

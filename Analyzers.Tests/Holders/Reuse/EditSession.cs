@@ -1,5 +1,6 @@
 using System.Collections;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.States;
@@ -61,11 +62,14 @@ internal sealed class EditSession
     public static List<string> FindingsOf(SharedAnalysis analysis)
     {
         var holders = analysis.Holders(Token);
-        var atCalls = analysis.ReferencedHolders(Token).Select(holder => holder.AtCall);
+        var atCalls = analysis.Findings.AtCalls(Token);
         return
         [
-            .. from finding in holders.In(_ => true, Token).Concat(atCalls)
-            let places = finding.AdditionalLocations.Prepend(finding.Location).Select(place => place.GetLineSpan())
+            .. from found in holders.In(_ => true, Token).Concat(atCalls)
+            let finding = FindingDiagnostic.Create(found)
+            let places = finding
+                .AdditionalLocations.Prepend((found as HolderFinding)?.Call ?? finding.Location)
+                .Select(place => place.GetLineSpan())
             select $"{finding} {string.Join(' ', places)} {string.Concat(finding.Properties.OrderBy(pair => pair.Key))}",
         ];
     }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Rules.Driver;
@@ -50,11 +50,11 @@ public class FailuresTests
             """;
 
         // The chain of calls does not fit into so small a stack.
-        var analysis = new Task<ImmutableArray<Finding>>(() => Engine.Analyze(source));
+        var analysis = new Task<ImmutableArray<PathFinding>>(() => Engine.Analyze(source));
         var thread = new Thread(analysis.RunSynchronously, maxStackSize: 400_000);
         thread.Start();
 
-        Finding finding = Assert.Single(await analysis);
+        PathFinding finding = Assert.Single(await analysis);
         Assert.Equal((FindingKind.Undecided, "Chain"), (finding.Kind, finding.Subject));
     }
 }

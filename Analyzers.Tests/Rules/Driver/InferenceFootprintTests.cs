@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules.Driver;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -15,9 +14,14 @@ internal static class ProjectDiagnostics
     public static Diagnostic? Filter(Diagnostic diagnostic, Compilation owner) =>
         CompilationWithAnalyzers.GetEffectiveDiagnostics([diagnostic], owner).FirstOrDefault(one => !one.IsSuppressed);
 
-    /// <summary>The places of those that a <c>#pragma</c> or <c>SuppressMessage</c> covers. Each call reads all suppressions of the owner.</summary>
-    public static HashSet<Location> SuppressedInSource(List<Diagnostic> diagnostics, Compilation owner)
+    /// <summary>The places at which a <c>#pragma</c> or <c>SuppressMessage</c> covers a rule. Each call reads all suppressions of the owner.</summary>
+    public static HashSet<Location> SuppressedInSource(
+        DiagnosticDescriptor rule,
+        List<Location> places,
+        Compilation owner
+    )
     {
+        var diagnostics = places.ConvertAll(place => Diagnostic.Create(rule, place));
         var effective = CompilationWithAnalyzers.GetEffectiveDiagnostics(diagnostics, owner).ToList();
 
         // Roslyn looks for no suppression of a rule that is turned off.
@@ -53,8 +57,7 @@ internal static class ProjectDiagnostics
         Diagnostic diagnostic,
         Location location,
         IEnumerable<Location>? steps = null,
-        IEnumerable<string>? tags = null,
-        ImmutableDictionary<string, string?>? properties = null
+        IEnumerable<string>? tags = null
     )
     {
         var rule = diagnostic.Descriptor;
@@ -72,7 +75,7 @@ internal static class ProjectDiagnostics
             location,
             steps ?? diagnostic.AdditionalLocations,
             tags ?? rule.CustomTags,
-            properties ?? diagnostic.Properties
+            diagnostic.Properties
         );
     }
 

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Members;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -26,7 +26,7 @@ public sealed class MT4004UncheckedProject() : MemTraceAnalyzer(Descriptors.MT40
                     Report(end, severity, LacksCache);
             });
 
-        if (HolderReporting.MayHaveHolders(context))
+        if (context.Analysis.MayHaveHolders(context.Start.CancellationToken))
             context.Start.RegisterCompilationEndAction(end =>
             {
                 if (context.Analysis.Holders(end.CancellationToken).Failure is { } failure)

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 
 namespace MemTrace.Analyzers.Rules.Contracts;
 
@@ -25,7 +26,7 @@ public sealed class MT3002ContractChanged() : MemTraceAnalyzer(Descriptors.MT300
                     return;
                 var changed = type.GetMembers().Where(member => member.IsOverride || !type.AllInterfaces.IsEmpty)
                     .Select(member => Check(symbol.Compilation, contracts, member)).OfType<Diagnostic>();
-                context.Report([.. changed, .. CheckInherited(symbol.Compilation, contracts, type)], symbol.ReportDiagnostic, symbol.CancellationToken);
+                context.Report([.. changed, .. CheckInherited(symbol.Compilation, contracts, type)], symbol.ReportDiagnostic);
             },
             SymbolKind.NamedType);
     }

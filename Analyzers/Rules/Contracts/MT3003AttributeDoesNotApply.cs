@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 
 namespace MemTrace.Analyzers.Rules.Contracts;
 

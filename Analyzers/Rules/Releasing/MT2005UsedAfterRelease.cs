@@ -1,9 +1,9 @@
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Analyzers.Rules.Releasing;
 
 /// <summary>A copy that is used after its bytes were given back.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT2005UsedAfterRelease() : FlowRule(Descriptors.MT2005UsedAfterRelease, FindingKind.UsedAfterRelease);
+public sealed class MT2005UsedAfterRelease() : FlowRule(Descriptors.MT2005UsedAfterRelease);

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -6,4 +6,4 @@ namespace MemTrace.Analyzers.Rules.Releasing;
 
 /// <summary>Bytes that are added to one trace and subtracted from another.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT2006WrongTrace() : FlowRule(Descriptors.MT2006WrongTrace, FindingKind.WrongTrace);
+public sealed class MT2006WrongTrace() : FlowRule(Descriptors.MT2006WrongTrace);

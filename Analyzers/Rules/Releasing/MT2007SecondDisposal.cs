@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -8,8 +8,7 @@ namespace MemTrace.Analyzers.Rules.Releasing;
 
 /// <summary>A disposal that releases the same bytes again when it is called twice.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT2007SecondDisposal()
-    : FlowRule(Descriptors.MT2007SecondDisposal, FindingKind.ReleasedBySecondDisposal)
+public sealed class MT2007SecondDisposal() : FlowRule(Descriptors.MT2007SecondDisposal)
 {
     /// <summary>
     /// <c>dotnet format</c> skips an analyzer that declares no warning, even if a global configuration raises its rule. So the

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -6,4 +6,4 @@ namespace MemTrace.Analyzers.Rules.Releasing;
 
 /// <summary>A counter that does not change with the collection that it measures.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT2008CounterMismatch() : FlowRule(Descriptors.MT2008CounterMismatch, FindingKind.CounterMismatch);
+public sealed class MT2008CounterMismatch() : FlowRule(Descriptors.MT2008CounterMismatch);

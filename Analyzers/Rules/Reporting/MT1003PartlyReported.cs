@@ -1,9 +1,9 @@
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Paths.Verdicts;
 
 namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>Copied bytes of which only a portion, or a filtered part, is reported.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1003PartlyReported() : FlowRule(Descriptors.MT1003PartlyReported, FindingKind.PartlyReported);
+public sealed class MT1003PartlyReported() : FlowRule(Descriptors.MT1003PartlyReported);

@@ -1,17 +1,9 @@
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules.Holding;
 
 namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>A copy that is still unreported where the member may be suspended or abandoned, or where it enters a queue.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006HeldAcrossSuspension, FindingKind.HeldAcrossSuspension)
-{
-    private protected override void Register(RuleContext context)
-    {
-        base.Register(context);
-        HolderReporting.Register(context, Descriptor);
-    }
-}
+public sealed class MT1006HeldAcrossSuspension() : FlowRule(Descriptors.MT1006HeldAcrossSuspension);

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -6,4 +6,4 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>A short-lived copy of borrowed payload that is not reported.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1008PayloadCopied() : FlowRule(Descriptors.MT1008PayloadCopied, FindingKind.PayloadCopied);
+public sealed class MT1008PayloadCopied() : FlowRule(Descriptors.MT1008PayloadCopied);

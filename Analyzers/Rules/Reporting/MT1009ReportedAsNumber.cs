@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Paths.Verdicts;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -6,5 +6,4 @@ namespace MemTrace.Analyzers.Rules.Reporting;
 
 /// <summary>A byte count that goes to a trace which accepts the copy itself.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class MT1009ReportedAsNumber()
-    : FlowRule(Descriptors.MT1009ReportedAsNumber, FindingKind.ReportedAsNumber);
+public sealed class MT1009ReportedAsNumber() : FlowRule(Descriptors.MT1009ReportedAsNumber);

@@ -73,10 +73,10 @@ internal static class CollectionChanges
             || !store.HeldType().IsInSource()
         )
             return null;
-        var (form, element) = (fault.Property(FindingProperties.Uncounted), call.ArgumentList.Arguments) switch
+        var (form, element) = (fault.CopyFacts.Uncounted, call.ArgumentList.Arguments) switch
         {
-            (nameof(ChangeKind.Inserted), [var item]) => (ChangeForm.Insert, item.Expression),
-            (nameof(ChangeKind.Removed), [var item]) => (ChangeForm.Remove, item.Expression),
+            (ChangeKind.Inserted, [var item]) => (ChangeForm.Insert, item.Expression),
+            (ChangeKind.Removed, [var item]) => (ChangeForm.Remove, item.Expression),
             _ => default((ChangeForm, ExpressionSyntax?)),
         };
         return element is not null && fault.TypeOf(element) is { } type

@@ -57,11 +57,11 @@ internal static class FieldObstacles
 
     /// <summary>Why a field that no account in scope follows cannot get a count of all its elements, or null.</summary>
     public static string? OfFirstCount(Fault fault, ISymbol field) =>
-        HasCountedStore(fault) ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
+        fault.HolderFacts.HasCountedStore ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
 
     /// <summary>Why the class of a holder gets no watch and no gauge, or null. Each of its objects would pay for one.</summary>
     public static string? OfRegistration(Fault fault) =>
-        fault.Property(FindingProperties.OuterHolder) is { } outer
+        fault.HolderFacts.OuterHolder is { } outer
             ? $"the objects of its class are the elements of '{outer}', and each would get a registration. Watch the field that has them all."
             : null;
 
@@ -70,8 +70,6 @@ internal static class FieldObstacles
         IsPartlyCounted(fault, field) ? CountedTwice : OfFirstCount(fault, field);
 
     /// <summary>The holder analysis also sees a count that another class makes before it hands an element over.</summary>
-    private static bool HasCountedStore(Fault fault) => fault.Property(FindingProperties.HasCountedStore) is not null;
-
     /// <summary>
     /// Whether an account has some elements of a field already: they come with a count, or are subtracted here or in a later field.
     /// An addition alone does not show that, because it may be for another store of the same bytes.

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.CodeFixes.Editing;
 using MemTrace.CodeFixes.Reporters;
 using Microsoft.CodeAnalysis;

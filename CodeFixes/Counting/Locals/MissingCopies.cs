@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.CodeFixes.Copies;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.CodeFixes.Counting;

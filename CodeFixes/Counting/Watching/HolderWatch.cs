@@ -1,11 +1,11 @@
 using MemTrace.Analyzers;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -23,7 +23,7 @@ internal static class HolderWatch
         if (fault is not { KindOfHolder: HolderKind.Field, Holder.DeclaringSyntaxReferences: [var field, ..] })
             yield break;
         var title =
-            fault.Property(FindingProperties.OuterHolder) is { } outer ? $"Watch '{outer}', which has these objects"
+            fault.HolderFacts.OuterHolder is { } outer ? $"Watch '{outer}', which has these objects"
             : OutlivesDispose() ? "Watch this field, also after 'Dispose'"
             : "Watch this field";
         yield return new(title, Key, Edits: []);
@@ -42,10 +42,12 @@ internal static class HolderWatch
         var field = source.Model.GetDeclaredSymbol(declaration)!;
         if (field is not (IFieldSymbol or IPropertySymbol))
             return WatchEdit.Of(source, declaration, kind: null);
-        var properties = holder is null
-            ? HolderDiagnostic.PropertiesOf(HolderKind.Field, field)
-            : HolderDiagnostic.PropertiesOf(holder, holder.Stores[0]);
-        var finding = Diagnostic.Create(Descriptors.MT1010UncountedHolder, field.Locations[0], properties);
+        var facts = holder is null ? HolderFacts.Of(HolderKind.Field, field) : HolderFacts.Of(holder, holder.Stores[0]);
+        var finding = Diagnostic.Create(
+            Descriptors.MT1010UncountedHolder,
+            field.Locations[0],
+            FindingProperties.Of(facts)
+        );
         var fault = Fault.TryCreate(source, finding, default)!;
 
         // Without a flow, only the type shows what a watch would miss.

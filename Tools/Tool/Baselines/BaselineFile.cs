@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Findings.Accepting;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using Microsoft.CodeAnalysis;
 using Finding = MemTrace.Tool.Checking.Finding;
 

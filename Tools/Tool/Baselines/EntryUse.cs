@@ -1,5 +1,6 @@
+using MemTrace.Analyzers.Findings.Accepting;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Baselines;

@@ -1,6 +1,6 @@
+using MemTrace.Analyzers.Findings.Accepting;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Checking;
@@ -28,8 +28,7 @@ internal static class EnclosingMember
 
     /// <summary>The same for the field that a finding names as its holder.</summary>
     public static string? IdOfHolder(Diagnostic finding, Compilation compilation) =>
-        finding.Properties.GetValueOrDefault(FindingProperties.HolderKind) == nameof(HolderKind.Field)
-        && finding.Properties.GetValueOrDefault(FindingProperties.Holder) is { } id
+        finding.HolderFacts.Holder is { Kind: HolderKind.Field, Id: { } id }
         && DocumentationCommentId.GetFirstSymbolForDeclarationId(id, compilation)
             is { Locations: [{ SourceTree: { } file } declared, ..] }
         && compilation.ContainsSyntaxTree(file)

@@ -1,6 +1,6 @@
 using System.Globalization;
+using MemTrace.Analyzers.Findings.Accepting;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Reporters;
 using MemTrace.Tool.Coverage;
 using Microsoft.CodeAnalysis;
@@ -84,7 +84,7 @@ internal sealed record Finding(
             diagnostic.GetMessage(CultureInfo.InvariantCulture),
             SourceRange.Of(diagnostic.Location),
             [
-                .. from step in AnalyzerRules.StepsOf(diagnostic)
+                .. from step in diagnostic.PathSteps
                 let place = SourceRange.Of(step.Location)
                 where place is not null
                 select new Step(place, step.Text),
@@ -94,10 +94,10 @@ internal sealed record Finding(
         {
             IsSuppressed = diagnostic.IsSuppressed,
             Holder = EnclosingMember.IdOfHolder(diagnostic, compilation),
-            Part = MemberPart.From(diagnostic),
-            CountedAs = Allowances.KeyOf(diagnostic, compilation),
-            Source = diagnostic.Properties.GetValueOrDefault(FindingProperties.Lender),
-            LimitOf = diagnostic.Properties.GetValueOrDefault(FindingProperties.LimitOf),
+            Part = diagnostic.FindingKey.Part,
+            CountedAs = Allowances.EntryOf(diagnostic.FindingKey, compilation),
+            Source = diagnostic.HolderFacts.Lender,
+            LimitOf = diagnostic.HolderFacts.LimitOf,
             IsLaterReport = LaterReports.IsOne(diagnostic),
         };
 

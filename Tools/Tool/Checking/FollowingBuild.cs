@@ -1,6 +1,7 @@
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Rules.Holding;
-using MemTrace.Tool.Coverage;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -34,7 +35,7 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
 
         var analysis = project.Analysis.Following(linked, new SharedModels(targets).Of);
         var own = await project
-            .Compilation.WithAnalyzers(AnalyzerRules.Reading(analysis), project.Options)
+            .Compilation.WithAnalyzers(AllRules.Reading(analysis), project.Options)
             .GetAnalyzerDiagnosticsAsync();
         return new(analysis.Holders(default), own);
     }
@@ -44,9 +45,9 @@ internal sealed record FollowingBuild(HolderFindings Holders, IReadOnlyList<Diag
     {
         var known = shown.Select(finding => (finding.Location, finding.Id)).ToHashSet();
         var others = Holders.Holders.Where(holder =>
-            !known.Contains((holder.Location, HolderDiagnostic.RuleFor(holder).Id))
+            !known.Contains((holder.Location, HolderFinding.RuleFor(holder).Id))
         );
-        return Holders.For(others, default);
+        return Holders.For(others, default).Select(finding => FindingDiagnostic.Create(finding));
     }
 
     /// <summary>A checked project can differ from the referenced compilation, because it may lack its baseline.</summary>

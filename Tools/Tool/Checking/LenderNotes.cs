@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.Solving;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Checking;

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Contracts.Lookup;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 

@@ -1,11 +1,12 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Coverage;
@@ -14,7 +15,7 @@ namespace MemTrace.Tool.Coverage;
 /// Collects the places and the verdicts of all groups of a project, and then joins them. A copy may be acquired in one group, and
 /// go wrong in a caller or a field in another.
 /// </summary>
-internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
+internal sealed class CopyTally(SkippedCode skipped, FindingList list)
 {
     private readonly Dictionary<SourceSite, (string Subject, string? Gap)> _places = [];
 
@@ -28,7 +29,7 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
     private readonly HashSet<Site> _leftToHolders = [];
 
     /// <summary>The findings about each place and each owned field.</summary>
-    private readonly List<(Site Subject, Diagnostic Finding)> _findings = [];
+    private readonly List<(Site Subject, Diagnostic PathFinding)> _findings = [];
 
     /// <summary>The owned fields that get copies from each place, or from each other field.</summary>
     private readonly HashSet<(Site From, Site Field)> _stores = [];
@@ -45,19 +46,19 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
         var subjects = new VerdictSubjects(group, found);
         foreach (var verdict in group.Verdicts.Where(one => files.Contains(((SourceSite)one.Verdict.Site).Tree)))
         {
-            var finding = GroupFindings.FindingOf(verdict, group);
+            var finding = list.Of(verdict, group);
             if (IsLeftToHolder(finding))
                 _leftToHolders.UnionWith(subjects.Of(verdict));
-            else if (!analysis.IsRefuted(finding))
+            else if (!finding.IsAnsweredByHolder)
                 _findings.AddRange(
-                    subjects.Of(verdict).Select(subject => (subject, AnalyzerRules.DiagnosticOf(finding)))
+                    subjects.Of(verdict).Select(subject => (subject, FindingDiagnostic.Create(finding)))
                 );
         }
     }
 
     public List<Place> Places()
     {
-        var findings = _findings.ToLookup(pair => pair.Subject, pair => pair.Finding);
+        var findings = _findings.ToLookup(pair => pair.Subject, pair => pair.PathFinding);
         var fields = _stores.ToLookup(store => store.From, store => store.Field);
         var all = new Dictionary<SourceSite, (string Subject, string? Gap)>(_places);
         foreach (var (site, subject) in _revealed.Where(place => !_leftToHolders.Contains(place.Key)))
@@ -79,8 +80,8 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
         }
     }
 
-    private bool IsLeftToHolder(Finding finding) =>
-        finding.SubjectKind == SubjectKind.Payload && analysis.IsRefuted(finding);
+    private static bool IsLeftToHolder(PathFinding finding) =>
+        finding is { SubjectKind: SubjectKind.Payload, IsAnsweredByHolder: true };
 
     /// <summary>A place, and the fields that its copies may reach.</summary>
     private static List<Site> HoldersOf(Site place, ILookup<Site, Site> fields)
@@ -137,7 +138,7 @@ internal sealed class CopyTally(SkippedCode skipped, SharedAnalysis analysis)
             {
                 if (verdict.Origin is not { } origin || verdict.InOwnCode(check.Method) is not null)
                     continue;
-                if (IsLeftToHolder(GroupFindings.FindingOf(new(verdict, check), group)))
+                if (IsLeftToHolder(list.Of(new(verdict, check), group)))
                     _leftToHolders.Add(origin.Site);
                 else
                     _unshown.TryAdd(

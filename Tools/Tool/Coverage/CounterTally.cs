@@ -1,16 +1,17 @@
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Counters.Members;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Coverage;
 
 /// <summary>Gives each field and property with <c>[CountsMemory]</c> a verdict. A derived type may add to it.</summary>
-internal sealed class CounterTally(SkippedCode skipped)
+internal sealed class CounterTally(SkippedCode skipped, FindingList list)
 {
     private readonly Dictionary<ISymbol, Counter> _counters = new(SymbolEqualityComparer.Default);
 
@@ -55,7 +56,9 @@ internal sealed class CounterTally(SkippedCode skipped)
             verdicts
                 .Append(failure)
                 .OfType<Verdict>()
-                .Select(verdict => AnalyzerRules.DiagnosticOf(FindingBuilder.Create(verdict, null)))
+                .Select(list.Of)
+                .Where(finding => !finding.IsAnsweredByHolder)
+                .Select(finding => FindingDiagnostic.Create(finding))
         );
         counter.HasSkippedCode |= type.DeclaringSyntaxReferences.Any(part => skipped.HasErrorsIn(part.GetSyntax()));
     }

@@ -1,10 +1,10 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Flows;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Members;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -24,8 +25,8 @@ internal sealed record ProjectCoverage(IReadOnlyList<Place> Copies, IReadOnlyLis
 
         var skipped = new SkippedCode(compilation, errors);
         var (copies, counters, shown) = (
-            new CopyTally(skipped, analysis),
-            new CounterTally(skipped),
+            new CopyTally(skipped, analysis.Findings),
+            new CounterTally(skipped, analysis.Findings),
             new List<Diagnostic>()
         );
         foreach (var (group, trees) in GroupsOf(compilation))
@@ -38,12 +39,10 @@ internal sealed record ProjectCoverage(IReadOnlyList<Place> Copies, IReadOnlyLis
                 var (check, files) = (project.Check(group, same.Key, check => check, default), same.ToHashSet());
                 copies.Add(check, [.. new PlaceFinder(check.Members).In(group)], files);
                 shown.AddRange(
-                    GroupFindings
-                        .Of(check)
-                        .Findings.Where(finding =>
-                            files.Contains(finding.Location.SourceTree!) && !analysis.IsRefuted(finding)
-                        )
-                        .Select(AnalyzerRules.DiagnosticOf)
+                    analysis
+                        .Findings.Of(check)
+                        .Where(finding => files.Contains(finding.Location.SourceTree!))
+                        .Select(finding => FindingDiagnostic.Create(finding))
                 );
             }
 

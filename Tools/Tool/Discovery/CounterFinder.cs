@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Holders.Graph;
-using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

@@ -1,5 +1,5 @@
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Paths.Execution;
-using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Explain;

@@ -1,10 +1,10 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Checks;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
-using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Tool.Explain;

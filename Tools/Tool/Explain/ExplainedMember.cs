@@ -1,9 +1,9 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules.Driver;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Explain;

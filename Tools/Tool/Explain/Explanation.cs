@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Lowering;
-using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
@@ -52,7 +52,7 @@ internal sealed record Explanation(
         var group = project.Check(FileGroup.Of(model, default), options, check => check, default);
         var member = new ExplainedMember(method.Definition(), SourceSite.Of(declaration), group, journal);
 
-        var answer = new FindingSections(member, analysis).Write(findings);
+        var answer = new FindingSections(member, analysis.Findings).Write(findings);
         new CopySections(member).Write(details);
         new CounterSection(member).Write(details);
         if (!isBrief)

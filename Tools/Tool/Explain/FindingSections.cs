@@ -1,17 +1,17 @@
 using System.Globalization;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Paths.Lowering;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Rules.Driver;
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Reports;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Explain;
 
 /// <summary>Prints the findings that concern a method, and the suspicions that have not become one.</summary>
-internal sealed class FindingSections(ExplainedMember member, SharedAnalysis analysis)
+internal sealed class FindingSections(ExplainedMember member, FindingList list)
 {
     private const int MaxPathsElsewhere = 2;
 
@@ -21,12 +21,8 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
     public string Write(TextWriter output)
     {
         var group = member.Group;
-        var verdicts = group.Verdicts.ToLookup(found => IdentityOf(GroupFindings.FindingOf(found, group)));
-        var findings = GroupFindings
-            .Of(group)
-            .Findings.Where(finding => !analysis.IsRefuted(finding))
-            .OrderBy(finding => finding.Location.SourceSpan.Start)
-            .ToList();
+        var verdicts = group.Verdicts.ToLookup(found => IdentityOf(list.Of(found, group)));
+        var findings = list.Of(group).OrderBy(finding => finding.Location.SourceSpan.Start).ToList();
         var isHere = findings.ToLookup(finding => member.Declaration.Contains(SiteOf(finding)));
         var related = isHere[false].Where(finding => verdicts[IdentityOf(finding)].Any(InvolvesMethod)).ToList();
         var hidden = verdicts
@@ -40,7 +36,7 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
         );
         output.WriteSection(
             "Not shown, because another finding, the check of a counter or the state of its holder covers it",
-            hidden.Select(found => Headline(GroupFindings.FindingOf(found, group)))
+            hidden.Select(found => Headline(list.Of(found, group)))
         );
         output.WriteSection(
             "Suspected, and not shown here",
@@ -54,14 +50,15 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
         return related is [] ? own : $"{own} It is involved in {Listed(related)}.";
 
         // Several callers may lead to one fault. The message is that of the first one.
-        List<string> Describe(Finding finding) =>
+        List<string> Describe(PathFinding finding) =>
             Outline.Under(Headline(finding), _reasons.Of(verdicts[IdentityOf(finding)].First().Verdict));
     }
 
-    private static (FindingKind, Location, PathStep) IdentityOf(Finding finding) =>
+    private static (FindingKind, Location, PathStep) IdentityOf(PathFinding finding) =>
         (finding.Kind, finding.Location, finding.Path.FirstOrDefault());
 
-    private static SourceSite SiteOf(Finding finding) => new(finding.Location.SourceTree!, finding.Location.SourceSpan);
+    private static SourceSite SiteOf(PathFinding finding) =>
+        new(finding.Location.SourceTree!, finding.Location.SourceSpan);
 
     /// <summary>A verdict at the name of the type is about all of its members.</summary>
     private bool InvolvesMethod(FoundVerdict found) =>
@@ -80,16 +77,13 @@ internal sealed class FindingSections(ExplainedMember member, SharedAnalysis ana
             )
             : verdict.Origin is { } origin && member.Runs.Any(run => run.Copies.Sources.Contains(origin.Source));
 
-    private string Listed(List<Finding> findings) =>
+    private string Listed(List<PathFinding> findings) =>
         $"{Words.Count(findings.Count, "finding")}: "
-        + string.Join(
-            ", ",
-            findings.Select(finding => $"{AnalyzerRules.DiagnosticOf(finding).Id} at {member.LineOf(SiteOf(finding))}")
-        );
+        + string.Join(", ", findings.Select(finding => $"{finding.Rule.Id} at {member.LineOf(SiteOf(finding))}"));
 
-    private string Headline(Finding finding)
+    private string Headline(PathFinding finding)
     {
-        var diagnostic = AnalyzerRules.DiagnosticOf(finding);
+        var diagnostic = FindingDiagnostic.Create(finding);
         return $"{member.LineOf(SiteOf(finding))}: {diagnostic.Id}: {diagnostic.GetMessage(CultureInfo.InvariantCulture)}";
     }
 

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Projects;
@@ -48,14 +48,14 @@ internal sealed class HolderSection(AllHolders all)
     public IEnumerable<string> SummaryFor(SyntaxNode method) =>
         from stores in StoresThrough(method)
         let worst = stores.MaxBy(store => store.Verdict.State)!.Verdict
-        select $"{HolderDiagnostic.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.{RuleAt(stores.Key)}";
+        select $"{HolderMessage.NameOf(stores.Key)} gets cached bytes through it. That store is {WordFor(worst.State)}: {worst.Reason}.{RuleAt(stores.Key)}";
 
     private static void Write(IEnumerable<string> lines, string? failure, TextWriter output) =>
         output.WriteSection("Holders", failure is null ? lines : lines.Append($"Holders may be missing: {failure}."));
 
     private string RuleAt(Holder holder) =>
         all.Found.For([holder], default).FirstOrDefault() is { } finding
-            ? $" A build shows {finding.Id} in line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}."
+            ? $" A build shows {finding.Rule.Id} in line {finding.Location.GetLineSpan().StartLinePosition.Line + 1}."
             : "";
 
     /// <summary>The worst holders come first.</summary>
@@ -69,14 +69,14 @@ internal sealed class HolderSection(AllHolders all)
 
     private static List<string> Describe(Holder holder, IEnumerable<HolderStore> stores) =>
         Outline.Under(
-            $"{HolderDiagnostic.NameOf(holder)}: {WordFor(holder.State)}",
+            $"{HolderMessage.NameOf(holder)}: {WordFor(holder.State)}",
             stores.DistinctBy(store => store.Syntax).SelectMany(Describe)
         );
 
     private static List<string> Describe(HolderStore store) =>
         Outline.Under(
-            $"The store at {HolderDiagnostic.LineOf(store.Syntax)} is {WordFor(store.Verdict.State)}: {HolderDiagnostic.ReasonOf(store.Verdict)}.{ExcuseOf(store.Verdict)}",
-            store.Steps.Select(step => $"{HolderDiagnostic.LineOf(step.Syntax)}: {step.Text}")
+            $"The store at {HolderMessage.LineOf(store.Syntax.GetLocation())} is {WordFor(store.Verdict.State)}: {HolderMessage.ReasonOf(store.Verdict)}.{ExcuseOf(store.Verdict)}",
+            store.Steps.Select(step => $"{HolderMessage.LineOf(step.Syntax.GetLocation())}: {step.Text}")
         );
 
     private static string ExcuseOf(StoreVerdict verdict) =>

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.CodeFixes;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.Tool.Checking;

@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Tool.Discovery;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;

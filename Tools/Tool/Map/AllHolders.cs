@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Members;
-using MemTrace.Analyzers.Rules.Holding;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Map;

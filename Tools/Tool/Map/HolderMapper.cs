@@ -1,8 +1,8 @@
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Paths.Verdicts;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Checking;
 
 namespace MemTrace.Tool.Map;
@@ -53,7 +53,7 @@ internal sealed class HolderMapper(HolderFindings findings)
             select new Checking.Step(place, step.Text);
         return new(
             state,
-            $"{(store.IsCopy ? "Copied bytes" : "Bytes")} from '{MemberWords.Of(store.Source)}': {HolderDiagnostic.ReasonOf(verdict)}.",
+            $"{(store.IsCopy ? "Copied bytes" : "Bytes")} from '{MemberWords.Of(store.Source)}': {HolderMessage.ReasonOf(verdict)}.",
             verdict.Counter is { } counter ? MemberWords.Of(counter) : null,
             [.. steps]
         )
@@ -68,13 +68,14 @@ internal sealed class HolderMapper(HolderFindings findings)
         || findings.IsAccepted(holder, default)
         || findings.Acceptances.HasEntryForStore(holder, store);
 
-    private StoreVerdict VerdictOfPaths(HolderStore store)
-    {
-        var found = findings.Paths.About(store, default).ToList();
-        if (found.Exists(finding => finding.Kind != FindingKind.Undecided))
-            return new(HolderState.Uncounted, "'memtrace check' finds their count missing or wrong");
-        return found.Count > 0
-            ? new(HolderState.Undecided, "'memtrace check --undecided' says why they are not followed")
-            : store.Verdict;
-    }
+    private StoreVerdict VerdictOfPaths(HolderStore store) =>
+        findings.StateOf(store, default) switch
+        {
+            HolderState.Uncounted => new(HolderState.Uncounted, "'memtrace check' finds their count missing or wrong"),
+            HolderState.Undecided => new(
+                HolderState.Undecided,
+                "'memtrace check --undecided' says why they are not followed"
+            ),
+            _ => store.Verdict,
+        };
 }

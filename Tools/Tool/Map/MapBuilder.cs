@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Rules;
 using MemTrace.Tool.Checking;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
@@ -77,7 +78,7 @@ internal static class MapBuilder
             [
                 new(
                     state,
-                    $"{place.TypeName}: {HolderDiagnostic.ReasonOf(place.Verdict)}.",
+                    $"{place.TypeName}: {HolderMessage.ReasonOf(place.Verdict)}.",
                     place.Verdict.Counter is { } counter ? MemberWords.Of(counter) : null,
                     declaration is null ? [] : [new(declaration, "it is declared here")]
                 )

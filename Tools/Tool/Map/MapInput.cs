@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Contracts;
-using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;

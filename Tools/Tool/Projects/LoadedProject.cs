@@ -1,6 +1,5 @@
-using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -23,12 +22,4 @@ internal sealed record LoadedProject(string Name, string Path, Compilation Compi
 
     /// <summary>The analysis of the project alone, which all parts of a command share.</summary>
     public SharedAnalysis Analysis => SharedAnalysis.OfSnapshot(Compilation, Options);
-
-    /// <summary>What the rules about paths find in one of its files.</summary>
-    public IEnumerable<Finding> PathFindings(SyntaxTree file, CancellationToken cancellation) =>
-        Analysis.Findings(
-            Compilation.GetSemanticModel(file),
-            AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file),
-            cancellation
-        );
 }

@@ -1,9 +1,9 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

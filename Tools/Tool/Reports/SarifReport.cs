@@ -25,10 +25,7 @@ internal sealed class SarifReport(SolutionResult result)
 
     private static readonly List<DiagnosticDescriptor> s_rules =
     [
-        .. AnalyzerRules
-            .Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics)
-            .DistinctBy(rule => rule.Id)
-            .OrderBy(rule => rule.Id, StringComparer.Ordinal),
+        .. AnalyzerRules.All.DistinctBy(rule => rule.Id).OrderBy(rule => rule.Id, StringComparer.Ordinal),
     ];
 
     /// <summary>How often each fingerprint was given, since a member may have the same line twice.</summary>

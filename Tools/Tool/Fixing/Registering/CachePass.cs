@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Rules.Holding;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring.Source;

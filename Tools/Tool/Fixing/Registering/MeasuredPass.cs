@@ -1,8 +1,8 @@
 using System.Globalization;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Rules.Holding;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring;

@@ -29,7 +29,8 @@ internal sealed class PlaceSymbols(LinkedProjects linked)
             .FirstOrDefault(type => type is not null);
 
     /// <summary>One field, or each overload of a method.</summary>
-    public List<ISymbol> MembersOf(Place place) => [.. TypeOf(place)?.GetMembers(place.Member).Select(AccessSlot.AsWritten) ?? []];
+    public List<ISymbol> MembersOf(Place place) =>
+        [.. TypeOf(place)?.GetMembers(place.Member).Select(AccessSlot.AsWritten) ?? []];
 
     public bool IsCounter(Place place) =>
         MembersOf(place) is [var member] && _projects[place.Assembly].Any(project => project.ContractOf(member).Counts);
