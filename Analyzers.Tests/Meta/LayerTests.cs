@@ -120,7 +120,6 @@ public class LayerTests
         [
             nameof(PathMatch),
             nameof(PathMatch.Refutes),
-            nameof(PathMatch.About),
             nameof(PathMatch.FindingsIn),
             nameof(PathMatch.StoresOfCopy),
             nameof(PathAnalysis),
@@ -140,9 +139,19 @@ public class LayerTests
                 .GetRoot()
                 .DescendantNodes()
                 .OfType<IdentifierNameSyntax>()
-            where unreconciled.Contains(name.Identifier.Text)
+            where unreconciled.Contains(name.Identifier.Text) || IsQuestionAboutStore(name)
             select $"{path}: {name}"
         );
+
+        static bool IsQuestionAboutStore(IdentifierNameSyntax name) =>
+            name
+                is {
+                    Identifier.Text: nameof(PathMatch.About),
+                    Parent: MemberAccessExpressionSyntax
+                    {
+                        Expression: MemberAccessExpressionSyntax { Name.Identifier.Text: nameof(HolderFindings.Paths) }
+                    }
+                };
     }
 
     /// <summary>Whether a name is that of a layer, in full or as the start of a qualified type name.</summary>

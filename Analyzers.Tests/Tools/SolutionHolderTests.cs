@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Findings;
+using MemTrace.Analyzers.Findings.Carrying;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;

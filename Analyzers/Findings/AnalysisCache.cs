@@ -27,7 +27,7 @@ internal static class AnalysisCache
         }
     }
 
-    private static bool AreAlike(AnalyzerOptions one, AnalyzerOptions other) =>
+    public static bool AreAlike(AnalyzerOptions one, AnalyzerOptions other) =>
         one == other
         || (SettingsOf(one).Equals(SettingsOf(other)) && one.AdditionalFiles.SequenceEqual(other.AdditionalFiles));
 
@@ -38,7 +38,8 @@ internal static class AnalysisCache
             BuildProperties.IsTestProject(options),
             BuildProperties.IsForNativeAot(options),
             BuildProperties.ChecksLibraryCaches(options),
-            BuildProperties.ChecksBufferCollections(options)
+            BuildProperties.ChecksBufferCollections(options),
+            BuildProperties.ListsAllUndecided(options)
         );
 
     /// <param name="Own">The analysis with the compilation's own symbols.</param>

@@ -108,7 +108,7 @@ internal sealed class FindingList
     )
     {
         if (rule == Descriptors.MT1011UncountedCollection)
-            return _collections.Get(cancellation).In(file, cancellation);
+            return ListsCollections ? _collections.Get(cancellation).In(file, cancellation) : [];
         if (rule == Descriptors.MT1010UncountedHolder)
             return [];
         if (rule == Descriptors.MT5002AnalysisStopped)

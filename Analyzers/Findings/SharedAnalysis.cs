@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
+using MemTrace.Analyzers.Findings.Carrying;
 using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Projects;
@@ -19,6 +20,10 @@ internal sealed class SharedAnalysis
     private readonly Lazy<bool> _isTest;
     private readonly Lazy<bool> _mayHaveOtherSources;
     private readonly CancellableLazy<HolderFindings> _holders;
+    private readonly CancellableLazy<CarriedEdits> _shown;
+
+    /// <summary>The last snapshot whose own findings an editor has shown. One that only a fix has tried is never that.</summary>
+    private volatile SharedAnalysis? _basis;
 
     public SharedAnalysis(Compilation compilation, AnalyzerOptions options)
         : this(compilation, options, new PathAnalysis(compilation, options), linked: null, bindOthers: null) { }
@@ -40,6 +45,7 @@ internal sealed class SharedAnalysis
         _holders = new CancellableLazy<HolderFindings>(cancellationToken =>
             FindHolders(compilation, options, linked, bindOthers, cancellationToken)
         );
+        _shown = new CancellableLazy<CarriedEdits>(Carry);
         Findings = new FindingList(
             this,
             paths,
@@ -54,7 +60,13 @@ internal sealed class SharedAnalysis
     public FindingList Findings { get; }
 
     /// <summary>Each snapshot of a project takes it over from the one before.</summary>
-    public HolderReuse Reuse { get; set; } = new();
+    public HolderReuse Reuse { get; private set; } = new();
+
+    /// <summary>Takes over what the snapshot before this one has kept.</summary>
+    public void Succeed(SharedAnalysis earlier) => (Reuse, _basis) = (earlier.Reuse, earlier._basis);
+
+    /// <summary>The analysis whose findings the rules show for this snapshot, with the edits since. In a build, it is this one.</summary>
+    public CarriedEdits Shown(CancellationToken cancellationToken) => _shown.Get(cancellationToken);
 
     /// <summary>The analysis that all clones of a compilation share. Its locations are valid in each of them, but its symbols are not.</summary>
     public static SharedAnalysis OfSnapshot(Compilation compilation, AnalyzerOptions options) =>
@@ -69,6 +81,8 @@ internal sealed class SharedAnalysis
     /// <param name="bindOthers">Gives the semantic model of a file in another compilation.</param>
     public SharedAnalysis Following(LinkedProjects linked, Func<Compilation, SyntaxTree, SemanticModel> bindOthers) =>
         new(Compilation, Options, _paths, linked, bindOthers);
+
+    public FlowOptions OptionsOf(SyntaxTree file) => AnalysisOptions.For(Options.AnalyzerConfigOptionsProvider, file);
 
     /// <summary>Whether a rule about counts or holders applies in a file of the project.</summary>
     public bool Checks(SyntaxTree file, string rule) => !_isTest.Value || TestProjects.TurnsOn(Compilation, file, rule);
@@ -107,6 +121,14 @@ internal sealed class SharedAnalysis
                 ?? [],
             default
         );
+
+    private CarriedEdits Carry(CancellationToken cancellationToken)
+    {
+        var edits = (_basis is { } basis ? CarriedEdits.Between(basis, this, cancellationToken) : null)
+            ?? CarriedEdits.None(this);
+        _basis = edits.Basis;
+        return edits;
+    }
 
     private HolderFindings FindHolders(
         Compilation compilation,

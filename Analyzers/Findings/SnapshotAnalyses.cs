@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Findings;
 
 /// <summary>
 /// An editor clones the compilation for each request. This keeps the analysis of a project's latest snapshot, so that the requests
-/// for its other documents find it, and the next snapshot can reuse its holders. Thread-safe.
+/// for its other documents find it, and the next snapshot can reuse its holders or its findings. Thread-safe.
 /// </summary>
 /// <param name="capacity">The number of projects with holders whose analysis is kept. As many others are kept beside them.</param>
 internal sealed class SnapshotAnalyses(int capacity)
@@ -32,7 +32,7 @@ internal sealed class SnapshotAnalyses(int capacity)
             if (slot.Value is { } kept && AreOfOneSnapshot(kept, analysis))
                 return kept;
             if (slot.Value is { } earlier && earlier.Compilation.AssemblyName == analysis.Compilation.AssemblyName)
-                analysis.Reuse = earlier.Reuse;
+                analysis.Succeed(earlier);
             return slot.Value = analysis;
         }
     }

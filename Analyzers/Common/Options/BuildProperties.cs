@@ -10,6 +10,7 @@ internal static class BuildProperties
     public const string FollowReferences = "build_property.MemTraceFollowReferences";
     public const string LibraryCaches = "build_property.MemTraceLibraryCaches";
     public const string BufferCollections = "build_property.MemTraceBufferCollections";
+    public const string AllUndecided = "build_property._MemTraceAllUndecided";
     private const string TestProject = "build_property.IsTestProject";
     private const string Fixes = "build_property.MemTraceFixes";
     private const string PublishAot = "build_property.PublishAot";
@@ -28,6 +29,9 @@ internal static class BuildProperties
     public static bool ChecksLibraryCaches(AnalyzerOptions options) => Flag(options, LibraryCaches) ?? true;
 
     public static bool ChecksBufferCollections(AnalyzerOptions options) => IsOn(options, BufferCollections);
+
+    /// <summary>Only the tool sets it.</summary>
+    public static bool ListsAllUndecided(AnalyzerOptions options) => IsOn(options, AllUndecided);
 
     public static bool IsForNativeAot(AnalyzerOptions options) =>
         IsOn(options, PublishAot) || IsOn(options, AotCompatible);

@@ -94,7 +94,11 @@ internal static class PathWords
     /// <summary>Source text on one line.</summary>
     public static string Short(SyntaxNode node)
     {
-        var text = string.Join(" ", node.ToString().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var code = node.DescendantTokens()
+            .Where(token => !token.Span.IsEmpty)
+            .Take(MaxLength + 1)
+            .Select(token => (token.HasLeadingTrivia ? " " : "") + token.Text + (token.HasTrailingTrivia ? " " : ""));
+        var text = string.Join(" ", string.Concat(code).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         return text.Length <= MaxLength ? text : text.Substring(0, MaxLength - 3) + "...";
     }
 

@@ -35,6 +35,9 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
 
     public bool IsForNativeAot { get; init; }
 
+    /// <inheritdoc cref="UndecidedHolders"/>
+    public bool NeedsAllUndecided { get; private init; }
+
     /// <summary>The generators of MemTrace that its own build runs, and whose output its source lacks.</summary>
     public ImmutableArray<IIncrementalGenerator> PendingGenerators { get; init; } = [];
 
@@ -101,6 +104,7 @@ internal sealed class UnlinkedProject(Compilation compilation, IEnumerable<Named
             ChecksLibraryCaches = BuildProperties.ChecksLibraryCaches(options),
             IsDeclaredTest = BuildProperties.IsTestProject(options),
             IsForNativeAot = BuildProperties.IsForNativeAot(options),
+            NeedsAllUndecided = isAnalyzed && UndecidedHolders.AreAllNeeded(compilation, options),
         };
 
     /// <summary>A compilation knows no additional files or build properties, so those come from the project's last build.</summary>

@@ -73,6 +73,7 @@ internal sealed record Snapshot(Compilation Compilation, AnalyzerOptions Options
     private bool HasSettingsOf(Snapshot other) =>
         Options.AdditionalFiles.SequenceEqual(other.Options.AdditionalFiles)
         && ReferenceFollowing.IsOn(Compilation, Options) == ReferenceFollowing.IsOn(other.Compilation, other.Options)
+        && Linked.NeedsAllUndecided == other.Linked.NeedsAllUndecided
         && Linked.Projects.Select(SettingsOf).SequenceEqual(other.Linked.Projects.Select(SettingsOf));
 
     /// <summary>Compares the editor's compilations, because the <see cref="Linker"/> can make new references each time.</summary>

@@ -29,7 +29,7 @@ public sealed class MT4004UncheckedProject() : MemTraceAnalyzer(Descriptors.MT40
         if (context.Analysis.MayHaveHolders(context.Start.CancellationToken))
             context.Start.RegisterCompilationEndAction(end =>
             {
-                if (context.Analysis.Holders(end.CancellationToken).Failure is { } failure)
+                if (context.Shown(end.CancellationToken).Basis.Holders(end.CancellationToken).Failure is { } failure)
                     Report(end, inGate ?? DiagnosticSeverity.Warning, WordsFor(failure));
             });
     }

@@ -36,7 +36,8 @@ internal sealed class AddedSettings(
     private string? ValueOf(string key)
     {
         var isTurnedOn =
-            (checksPools && Is(BuildProperties.Pools))
+            Is(BuildProperties.AllUndecided)
+            || (checksPools && Is(BuildProperties.Pools))
             || (checksLibraryCaches && Is(BuildProperties.LibraryCaches))
             || (checksBufferCollections && Is(BuildProperties.BufferCollections));
         return isTurnedOn ? bool.TrueString
