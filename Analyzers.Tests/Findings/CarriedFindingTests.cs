@@ -94,6 +94,23 @@ public sealed class CarriedFindingTests
         Assert.Equal((true, false), (editor.Compiles, editor.IsCarried));
     }
 
+    [Theory]
+    [InlineData("if (id < 0) throw new ArgumentException(\"typed\");", true)]
+    [InlineData("if (id < 0) throw new IOException($\"typed {id}\" + \".\");", true)]
+    [InlineData("System.Diagnostics.Debug.Assert(id >= 0, \"typed\");", true)]
+    [InlineData("_unsent.Enqueue(cache.Get(id > 0 ? id : throw new IOException(\"typed\")).ToArray());", false)]
+    [InlineData("if (id.ToString() == \"typed\") return;", false)]
+    [InlineData("new HashSet<string>().Add(\"typed\");", false)]
+    public void TypingInAString_RunsNoEngine_IfOnlyPeopleReadIt(string statement, bool isCarried)
+    {
+        var editor = new TypingSession(Source.Replace("/*here*/", statement));
+
+        editor.Replace("typed", "typed on");
+
+        Assert.Equal((true, isCarried), (editor.Compiles, editor.IsCarried));
+        editor.AssertEqualsFreshRun();
+    }
+
     [Fact]
     public void MovedPragma_GetsItsOwnAnalysis()
     {

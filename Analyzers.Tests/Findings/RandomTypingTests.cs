@@ -82,6 +82,29 @@ public sealed class RandomTypingTests
         Assert.InRange(carried, programs.Count * 3 / 4, programs.Count);
     }
 
+    [Fact]
+    public void EditOfAnyString_GivesTheFindingsOfAFreshRun()
+    {
+        var programs = s_programs.Where(program => program.Source.Contains("Exception(\"", StringComparison.Ordinal));
+        List<bool> carried = [];
+        foreach (var program in programs.Where((_, index) => LongTests.AreEnabled || index % 8 == 0))
+        {
+            var editor = new TypingSession(program.Source);
+            var strings = editor
+                .File.GetRoot(HolderRun.Token)
+                .DescendantTokens()
+                .Where(token => token.Text is ['"', _, ..]);
+            foreach (var start in strings.Select(token => token.SpanStart).Reverse().Take(EditsPerProgram).ToList())
+            {
+                editor.Edit(new TextChange(new(start + 1, 0), "x"));
+                editor.AssertEqualsFreshRun();
+                carried.Add(editor.IsCarried);
+            }
+        }
+
+        Assert.Equal([false, true], carried.Distinct().Order());
+    }
+
     private static List<StatementSyntax> StatementsIn(TypingSession editor) =>
         [
             .. editor

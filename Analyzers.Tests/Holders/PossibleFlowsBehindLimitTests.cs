@@ -11,16 +11,16 @@ namespace MemTrace.Analyzers.Tests.Holders;
 public sealed class PossibleFlowsBehindLimitTests
 {
     private static readonly string s_source = $$"""
-        public interface IPages { [LendsMemory] byte[] Get(int id); }
+        public interface IPages { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }
         public class Reader(IPages pages)
         {
-            private readonly List<byte[]> _kept = new();
+            private byte[] _last = [];
             private readonly List<byte[]> _again = new();
-            private readonly List<object?> _wrapped = new();
+            private readonly List<byte[]> _encoded = new();
 
-            public void Keep() => _kept.Add(pages.Get(1).ToArray());
-            public void Copy() => _again.Add(_kept[0].ToArray());
-            public void Wrap(Type type) => _wrapped.Add(Convert.ChangeType(_kept[0], type));
+            public void Keep() => _last = pages.Get(1);
+            public void Copy() => _again.Add(_last.ToArray());
+            public void Encode() => _encoded.Add(Codec.Encode(_last));
 
             public void Deep() => Pass0(pages.Get(2));
             {{string.Concat(
@@ -31,12 +31,12 @@ public sealed class PossibleFlowsBehindLimitTests
         """;
 
     [Theory]
-    [InlineData(ReportDiagnostic.Default, false, "MT1010 MT1010 MT5002")]
-    [InlineData(ReportDiagnostic.Error, false, "MT1010 MT1010 MT5001 MT5002")]
-    [InlineData(ReportDiagnostic.Default, true, "MT1010 MT1010 MT5001 MT5002")]
+    [InlineData(ReportDiagnostic.Default, false, "MT1010 MT5002")]
+    [InlineData(ReportDiagnostic.Error, false, "MT1010 MT5001 MT5002")]
+    [InlineData(ReportDiagnostic.Default, true, "MT1010 MT5001 MT5002")]
     public void UndecidedHolder_IsFoundOnlyWhereItIsNeeded(ReportDiagnostic severity, bool isTool, string rules)
     {
-        var project = TestCompilation.Create(s_source).Compilation;
+        var project = TestCompilation.Create(s_source).Compilation.AddReferences(Library());
         var settings = new TestOptions(new Dictionary<string, string> { [BuildProperties.AllUndecided] = $"{isTool}" });
         var configured = project.WithOptions(project.Options.WithSpecificDiagnosticOptions([new("MT5001", severity)]));
 
@@ -46,5 +46,15 @@ public sealed class PossibleFlowsBehindLimitTests
             rules,
             string.Join(' ', holders.In(_ => true, HolderRun.Token).Select(finding => finding.Rule.Id).Order())
         );
+    }
+
+    private static PortableExecutableReference Library()
+    {
+        using var image = new MemoryStream();
+        var (codec, _) = TestCompilation.Create(
+            "public static class Codec { public static byte[] Encode(byte[] bytes) => []; }"
+        );
+        Assert.True(codec.WithAssemblyName("Codec").Emit(image, cancellationToken: HolderRun.Token).Success);
+        return MetadataReference.CreateFromImage(image.ToArray());
     }
 }

@@ -26,7 +26,7 @@ public sealed class BrokenCodeTests
     private static async Task AssertNoCrashAsync(string source)
     {
         var tree = CSharpSyntaxTree.ParseText(source, new CSharpParseOptions(LanguageVersion.Preview), "/Broken.cs", cancellationToken: TestContext.Current.CancellationToken);
-        var found = await Empty.AddSyntaxTrees(tree).WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        var found = await Empty.AddSyntaxTrees(tree).WithAnalyzers(Analyzers, AllAnalyzers.OfOneBuild()).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.DoesNotContain(found, diagnostic => diagnostic.Id == "AD0001");
     }
 

@@ -13,7 +13,7 @@ internal static class AnyCode
     /// <summary>No rule crashes, and every finding stands in code that exists.</summary>
     public static async Task AssertSoundAsync(Compilation compilation, string about)
     {
-        var found = await compilation.WithAnalyzers(AllAnalyzers.Instances).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        var found = await compilation.WithAnalyzers(AllAnalyzers.Instances, AllAnalyzers.OfOneBuild()).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         foreach (var diagnostic in found)
         {
             Assert.False(diagnostic.Id == "AD0001", $"{diagnostic}\n{about}");

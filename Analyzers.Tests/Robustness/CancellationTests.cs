@@ -27,10 +27,10 @@ public sealed class CancellationTests
     {
         var compilation = TestCompilation.Create(Source).Compilation;
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var options = new AnalyzerOptions([], new CancellingConfiguration(questions, cancellation));
+        var options = AllAnalyzers.OfOneBuild(new([], new CancellingConfiguration(questions, cancellation)));
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => compilation.WithAnalyzers(AllAnalyzers.Instances, options).GetAnalyzerDiagnosticsAsync(cancellation.Token));
 
-        var found = await compilation.WithAnalyzers(AllAnalyzers.Instances).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        var found = await compilation.WithAnalyzers(AllAnalyzers.Instances, options).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.Equal(["MT1001", "MT1004"], found.Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning).Select(diagnostic => diagnostic.Id).Order(StringComparer.Ordinal));
     }
 

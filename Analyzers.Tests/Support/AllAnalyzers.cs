@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Rules;
+using MemTrace.Analyzers.Tests.Contracts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -25,6 +26,12 @@ internal static class AllAnalyzers
             .Distinct()
             .ToImmutableDictionary(id => id, _ => ReportDiagnostic.Warn);
 
+    /// <summary>Test programs share files and references, as an editor's snapshots do. With these options, none gets the findings of another.</summary>
+    public static AnalyzerOptions OfOneBuild(AnalyzerOptions? options = null) =>
+        options is null
+            ? OfOneBuild(new([]))
+            : new(options.AdditionalFiles.Add(new TextFile("/Build.txt", "")), options.AnalyzerConfigOptionsProvider);
+
     /// <summary>
     /// The findings of all rules, in source order. Fails the test if the code does not compile or an analyzer throws.
     /// </summary>
@@ -36,7 +43,7 @@ internal static class AllAnalyzers
     {
         ImmutableArray<Diagnostic> diagnostics = await compilation
             .WithOptions(compilation.Options.WithSpecificDiagnosticOptions(Severities))
-            .WithAnalyzers(Instances.AddRange(others), options)
+            .WithAnalyzers(Instances.AddRange(others), OfOneBuild(options))
             .GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
 
         string[] errors =

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Findings.Accepting;
 using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Findings.Holding;
+using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
@@ -85,6 +86,24 @@ internal sealed class FindingList
     /// <inheritdoc cref="GroupFindings.ReleasesOfKeptCopies"/>
     public IEnumerable<Location> ReleasesOfKeptCopies(SyntaxTree file, CancellationToken cancellation) =>
         _paths.OfGroup(file, cancellation).ReleasesOfKeptCopies.Where(release => release.SourceTree == file);
+
+    /// <summary>Whether some code is on the path of a finding in its file, or on the chain of a holder.</summary>
+    public bool MayQuote(Location code, CancellationToken cancellation)
+    {
+        var ofPaths = _paths
+            .OfGroup(code.SourceTree!, cancellation)
+            .Findings.SelectMany(finding => finding.Path.Select(step => step.Location).Append(finding.Location));
+        var ofHolders =
+            from holder in _analysis.Holders(cancellation).Holders
+            where holder.State >= HolderState.Undecided
+            from store in holder.Stores
+            from step in store.Steps.Select(step => step.Syntax).Append(store.Verdict.Evidence)
+            where step?.SyntaxTree == code.SourceTree
+            select step.GetLocation();
+        return ofPaths
+            .Concat(ofHolders)
+            .Any(place => place.SourceTree == code.SourceTree && place.SourceSpan.Contains(code.SourceSpan));
+    }
 
     /// <summary>The findings of a check that a tool reads in detail. No suppression or baseline changes them.</summary>
     public IEnumerable<PathFinding> Of(GroupCheck group) => Reconciled(GroupFindings.Of(group).Findings, default);

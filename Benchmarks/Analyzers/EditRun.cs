@@ -21,22 +21,38 @@ internal static class EditRun
         );
         output.WriteLine("|---|---:|---:|---:|---:|");
         await MeasureAsync(output, "1,200 lines, every method takes a copy", [GeneratedSource.Dense(1_200)], file: 0);
+        await MeasureAsync(
+            output,
+            "the same, half typed",
+            [GeneratedSource.Dense(1_200), ""],
+            file: 0,
+            statement: "_ = missing"
+        );
 
         // About one file in ten takes a copy. The first one does, and the second does not.
         await MeasureAsync(output, "unrelated file in 200,000 lines", GeneratedSource.Create(200_000, 100), file: 1);
         return 0;
     }
 
-    private static async Task MeasureAsync(TextWriter output, string name, IReadOnlyList<string> texts, int file)
+    private static async Task MeasureAsync(
+        TextWriter output,
+        string name,
+        IReadOnlyList<string> texts,
+        int file,
+        string statement = "_ = "
+    )
     {
         var compilation = new SourceSet(name, texts, referencesRuntime: true).Compile();
         var original = compilation.SyntaxTrees[file];
         var body = original.GetRoot().DescendantNodes().OfType<BlockSyntax>().First();
         var samples = new List<(double Compiler, double Inside, double Hosted, int Findings)>();
+        await CompilerRun.Driver(compilation, Contender.Of("MemTrace")).GetAnalyzerDiagnosticsAsync();
         var running = Stopwatch.StartNew();
         for (var edit = 0; samples.Count < Edits; edit++)
         {
-            var tree = original.WithChangedText(original.GetText().Replace(body.SpanStart + 1, 0, $"_ = {edit};"));
+            var tree = original.WithChangedText(
+                original.GetText().Replace(body.SpanStart + 1, 0, $"{statement}{edit};")
+            );
             compilation = compilation.ReplaceSyntaxTree(compilation.SyntaxTrees[file], tree);
             var model = compilation.GetSemanticModel(tree);
 

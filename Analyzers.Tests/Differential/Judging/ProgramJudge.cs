@@ -59,7 +59,7 @@ internal static class ProgramJudge
         var compilation = Analyzed.AddSyntaxTrees(trees.Where((_, i) => truths[i].Truth is not null));
         InvalidOperationException? crash = null;
         var options = new CompilationWithAnalyzersOptions(
-            new AnalyzerOptions([]),
+            AllAnalyzers.OfOneBuild(),
             onAnalyzerException: (exception, _, diagnostic) => crash ??= new InvalidOperationException(diagnostic.GetMessage(CultureInfo.InvariantCulture), exception),
             concurrentAnalysis: false, logAnalyzerExecutionTime: false);
         var diagnostics = await new CompilationWithAnalyzers(compilation, AllAnalyzers.Instances, options)

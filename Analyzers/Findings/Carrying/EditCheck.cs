@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Findings.Carrying;
 /// <remarks>
 /// They stay if each edit is half typed or inert. A <em>half-typed</em> edit breaks a member that compiled, so no analysis could say more
 /// about it. A member that did not compile before gets its own analysis, because it may never compile. An <em>inert</em> edit changes only
-/// trivia and <see cref="InertStatements"/>, so an analysis would say the same.
+/// trivia, <see cref="InertStatements"/> and <see cref="MessageTexts"/>, so an analysis would say the same.
 /// </remarks>
 internal sealed class EditCheck(FileVersion before, FileVersion after)
 {
@@ -59,8 +59,11 @@ internal sealed class EditCheck(FileVersion before, FileVersion after)
         _removed.AddRange(before.InertStatementsIn(old).Select(statement => statement.Span));
         _added.AddRange(after.InertStatementsIn(now).Select(statement => statement.Span));
         var (oldTokens, newTokens) = (Tokens.Outside(_removed, old), Tokens.Outside(_added, now));
-        return oldTokens.Count == newTokens.Count && oldTokens.Zip(newTokens, Tokens.AreAlike).All(alike => alike);
+        return oldTokens.Count == newTokens.Count && oldTokens.Zip(newTokens, MeanTheSame).All(same => same);
     }
+
+    private bool MeanTheSame(SyntaxToken old, SyntaxToken now) =>
+        Tokens.AreAlike(old, now) || (before.IsMessageText(old) && after.IsMessageText(now) && !before.MayQuote(old));
 
     /// <summary>An open brace or string changes how the rest of the file is parsed. A new name breaks the members that use the old one.</summary>
     private bool IsHalfTypedDeclaration()

@@ -21,6 +21,10 @@ internal sealed class FileVersion(SharedAnalysis snapshot, SyntaxTree tree, Canc
 
     public bool HasErrorsIn(SyntaxNode code) => CompilerErrors.AreIn(code, Model, cancellation);
 
+    public bool IsMessageText(SyntaxToken token) => MessageTexts.Include(token, Model, cancellation);
+
+    public bool MayQuote(SyntaxToken token) => snapshot.Findings.MayQuote(token.GetLocation(), cancellation);
+
     /// <summary>There are none if any call may throw.</summary>
     public List<SyntaxNode> InertStatementsIn(SyntaxNode body) =>
         snapshot.OptionsOf(tree).AllExceptions

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Tests.Support;
 
-namespace MemTrace.Analyzers.Tests.Rules.Driver;
+namespace MemTrace.Analyzers.Tests.Findings.Driver;
 
 /// <summary>A callee that is too large to run puts only those copies in doubt that it does more than borrow.</summary>
 public class LargeCalleeTests

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Tests.Support;
 
-namespace MemTrace.Analyzers.Tests.Rules.Driver;
+namespace MemTrace.Analyzers.Tests.Findings.Driver;
 
 public class FailuresTests
 {

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
-namespace MemTrace.Analyzers.Tests.Rules.Driver;
+namespace MemTrace.Analyzers.Tests.Findings.Driver;
 
 public class InferenceFootprintTests
 {
