@@ -65,14 +65,14 @@ public sealed class EntryCacheTests
     {
         var raft = new CacheScenario();
         raft.Append(Entries(1, 4));
-        Assert.Equal(0, raft.Cache.EvictableBytes);
+        Assert.Equal(0, raft.Cache.Ledger.Forecast(node: null).FreedBytes);
         raft.Cache.MarkPersisted(2);
-        var persisted = raft.Cache.EvictableBytes;
+        var persisted = raft.Cache.Ledger.Forecast(node: null).FreedBytes;
         Assert.InRange(persisted, 2 * Cost(1000), 3 * Cost(1000));
         raft.CopyAndReport(1, 2);
-        Assert.InRange(raft.Cache.EvictableBytes, 1, persisted - 1);
+        Assert.InRange(raft.Cache.Ledger.Forecast(node: null).FreedBytes, 1, persisted - 1);
         raft.Cache.Dispose();
-        Assert.Equal(0, raft.Cache.EvictableBytes);
+        Assert.Equal(0, raft.Cache.Ledger.Forecast(node: null).FreedBytes);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class ForecastTests
             {
                 Change(cache, copies, slab, random);
                 if (steps == 1 || random.Next(3) == 0)
-                    forecast = group.Own.Quotas[0].Caches!.MeasureEvictable();
+                    forecast = group.Own.Quotas[0].Caches!.Forecast();
             }
 
             (long before, long unpersisted) = (group.TotalBytes, group.FindCaches()[0].UnpersistedBytes);

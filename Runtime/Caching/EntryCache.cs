@@ -365,16 +365,6 @@ public sealed class EntryCache : IDisposable
     /// <summary>Raised once, outside of the gate, after <see cref="IsDisposed"/> has become true.</summary>
     internal event Action<EntryCache>? Disposed;
 
-    /// <summary>How many bytes <see cref="Evict"/> of all would free now, about: what is shared with copies is not among them.</summary>
-    internal long EvictableBytes
-    {
-        get
-        {
-            using var inside = new GateScope(_ledger);
-            return _ledger.IsClosed ? 0 : _ledger.EstimateFreeable(Math.Min(PersistedIndex, LastIndex) + 1);
-        }
-    }
-
     /// <summary>How many times the cache was appended to, copied from or looked up: one that stands still is idle.</summary>
     internal int Uses => _ledger.Uses;
 

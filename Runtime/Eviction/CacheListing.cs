@@ -45,7 +45,7 @@ internal static class CacheListing
     {
         var ledger = cache.Key as CopyLedger;
         EvictionForecast forecast = ledger?.Forecast(RootOf(cache.Node))
-            ?? new(registrations[0].EstimateEvictable(), 0);
+            ?? new(((RegisteredUserCache)registrations[0]).ReadOffer(), 0);
 
         // The cache may have changed since it was chosen, and its size must match the forecast.
         long bytes = ledger?.Home.TotalBytes ?? cache.Node.TotalBytes;

@@ -46,7 +46,7 @@ internal sealed class Reclaimer : IThreadPoolWorkItem
     /// <summary>Makes a limit due if it holds up a request. It may be called under any lock.</summary>
     public void NoteBlocked(Quota quota)
     {
-        if (quota is not { Caches.DuePlace: { } place, OldestRequest: not null })
+        if (quota is not { Caches: not null, DuePlace: var place, OldestRequest: not null })
             return;
 
         _gate.Enter();

@@ -34,20 +34,8 @@ internal abstract class RegisteredCache(object key, MemoryTrace node, PressureEv
 
     protected PressureEvents Events => events;
 
-    /// <summary>The caches that have something to evict: the longest idle first, and among equals the largest.</summary>
-    public static List<RegisteredCache> InEvictionOrder(IEnumerable<(RegisteredCache Cache, long Bytes)> caches) =>
-        [
-            .. caches
-                .Where(one => one.Bytes > 0)
-                .OrderByDescending(one => (one.Cache.IdleChecks, one.Bytes))
-                .Select(one => one.Cache),
-        ];
-
     /// <summary>Called at the start of every check. It may run user code.</summary>
     public abstract void BeginCheck();
-
-    /// <summary>About how many bytes an eviction could free. It may run user code.</summary>
-    public abstract long EstimateEvictable();
 
     /// <summary>Evicts by scope or by bytes, whichever the cache understands. It may run user code.</summary>
     /// <returns>The bytes that were freed.</returns>

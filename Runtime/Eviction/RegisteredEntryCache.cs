@@ -16,8 +16,6 @@ internal sealed class RegisteredEntryCache(EntryCache cache, PressureEvents even
         _usesAtLastCheck = uses;
     }
 
-    public override long EstimateEvictable() => cache.EvictableBytes;
-
     public override long Evict(EvictionScope scope, long wantedBytes, EvictionCause cause)
     {
         long freed;

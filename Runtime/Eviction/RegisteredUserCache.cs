@@ -18,10 +18,11 @@ internal sealed class RegisteredUserCache(IEvictable cache, MemoryTrace node, Pr
         Volatile.Write(ref _brokenOffer, 0);
 
         // A cache that fails is reported before anything depends on it.
-        EstimateEvictable();
+        ReadOffer();
     }
 
-    public override long EstimateEvictable()
+    /// <summary>How many bytes the cache says it can free, unless it has failed to. It runs user code.</summary>
+    public long ReadOffer()
     {
         try
         {
@@ -37,7 +38,7 @@ internal sealed class RegisteredUserCache(IEvictable cache, MemoryTrace node, Pr
 
     public override long Evict(EvictionScope scope, long wantedBytes, EvictionCause cause)
     {
-        long offer = EstimateEvictable();
+        long offer = ReadOffer();
         if (offer == 0)
             return 0;
 

@@ -1,6 +1,6 @@
 namespace MemTrace;
 
-/// <summary>The registered caches of one tree, by node. It keeps the <see cref="LimitCaches"/> complete. Thread-safe.</summary>
+/// <summary>The registered caches of one tree, by node. It keeps the <see cref="CacheSet"/> of each limit complete. Thread-safe.</summary>
 internal sealed class TreeCaches
 {
     private readonly Lock _lock = new();
@@ -45,5 +45,6 @@ internal sealed class TreeCaches
             return [.. _byNode.Where(pair => node.Contains(pair.Key)).SelectMany(pair => pair.Value)];
     }
 
-    private static LimitCaches CachesOf(Quota quota) => quota.Caches ??= new LimitCaches(quota);
+    private static CacheSet CachesOf(Quota quota) =>
+        quota.Caches ??= new CacheSet(quota.Node, changed: () => quota.Tree.Reclaimer.NoteBlocked(quota));
 }

@@ -24,7 +24,6 @@ internal readonly record struct Demand(long Bytes, Marks? Marks)
     public bool IsMetBy(Usage usage) =>
         Bytes <= usage.SpareBytes && (Marks is null || usage.KeptBytes < Marks.HighBytes(usage) - usage.MarginBytes);
 
-    /// <summary>Nothing is evicted for a request that still could not fit.</summary>
-    public bool IsWorthEvicting(Usage usage, long evictableBytes) =>
-        !IsRequest || Bytes <= Saturating.Add(usage.RoomBytes, evictableBytes);
+    /// <summary>The least that an eviction must free to be of use. Any amount helps a check.</summary>
+    public long NeededBytes(Usage usage) => IsRequest ? Math.Max(0, Saturating.Add(Bytes, -usage.RoomBytes)) : 0;
 }

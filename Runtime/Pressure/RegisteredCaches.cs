@@ -6,6 +6,9 @@ internal sealed class RegisteredCaches(PressureEvents events)
     private readonly Lock _lock = new();
     private readonly Dictionary<object, RegisteredCache> _caches = new(ReferenceEqualityComparer.Instance);
 
+    // One for each limit that has lacked room.
+    private readonly List<(MemoryTrace? Node, CacheSet Set)> _sets = [];
+
     // Checks work on a copy, because they call user code. Null after a change.
     private RegisteredCache[]? _copy;
     private TreeState[]? _trees;
@@ -53,6 +56,9 @@ internal sealed class RegisteredCaches(PressureEvents events)
             foreach (Quota quota in cache.Node.Own.Quotas)
                 quota.Caches?.ForgetOrder();
         }
+
+        lock (_lock)
+            _sets.ForEach(static one => one.Set.ForgetOrder());
     }
 
     /// <summary>The trees that the caches are in. The array must not be changed.</summary>
@@ -77,41 +83,23 @@ internal sealed class RegisteredCaches(PressureEvents events)
         }
     }
 
-    /// <summary>About how many bytes <see cref="Evict"/> could free. It may run user code.</summary>
-    public long EstimateEvictable(MemoryTrace? node) =>
-        Below(node).Aggregate(0L, static (sum, cache) => Saturating.Add(sum, cache.EstimateEvictable()));
-
-    /// <summary>Evicts until so many bytes are freed, or nothing is left. It may run user code.</summary>
-    /// <param name="wantedBytes">The bytes to free.</param>
-    /// <param name="node">Only caches at or below it are evicted. Null includes all.</param>
-    /// <param name="cause">What the evictions are counted as.</param>
-    /// <returns>The bytes that were freed.</returns>
-    public long Evict(long wantedBytes, MemoryTrace? node, EvictionCause cause)
+    /// <summary>The caches at or below a node, or all of them for null.</summary>
+    public CacheSet Below(MemoryTrace? node)
     {
-        long freed = 0;
-        foreach ((RegisteredCache cache, EvictionScope scope) in EvictionOrder(node))
+        lock (_lock)
         {
-            if (freed >= wantedBytes)
-                break;
-            freed = Saturating.Add(freed, cache.Evict(scope, wantedBytes - freed, cause));
+            if (_sets.Find(one => one.Node == node).Set is { } known)
+                return known;
+
+            var set = new CacheSet(node);
+            foreach (RegisteredCache cache in _caches.Values.Where(cache => IsBelow(node, cache)))
+                set.Add(cache);
+            _sets.Add((node, set));
+            return set;
         }
-
-        return freed;
     }
 
-    // Idle caches whole, then the older half of each cache in use, and then the rest of each.
-    private IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> EvictionOrder(MemoryTrace? node)
-    {
-        List<(RegisteredCache Cache, EvictionScope Scope)> first = RegisteredCache
-            .InEvictionOrder(Below(node).Select(cache => (cache, cache.EstimateEvictable())))
-            .ConvertAll(cache => (cache, cache.FirstScope));
-        return first.Concat(
-            first.Where(one => one.Scope == EvictionScope.Half).Select(one => (one.Cache, EvictionScope.All))
-        );
-    }
-
-    private IEnumerable<RegisteredCache> Below(MemoryTrace? node) =>
-        All().Where(cache => node?.Contains(cache.Node) ?? true);
+    private static bool IsBelow(MemoryTrace? node, RegisteredCache cache) => node?.Contains(cache.Node) ?? true;
 
     private RegisteredCache[] All()
     {
@@ -127,6 +115,12 @@ internal sealed class RegisteredCaches(PressureEvents events)
         cache.Node.EnsureTree().Caches.Add(cache);
         _caches.Add(cache.Key, cache);
         (_copy, _trees) = (null, null);
+        foreach ((MemoryTrace? node, CacheSet set) in _sets)
+        {
+            if (IsBelow(node, cache))
+                set.Add(cache);
+        }
+
         return true;
     }
 
@@ -137,6 +131,8 @@ internal sealed class RegisteredCaches(PressureEvents events)
 
         (_copy, _trees) = (null, null);
         cache.Node.EnsureTree().Caches.Remove(cache);
+        foreach ((_, CacheSet set) in _sets)
+            set.Remove(cache);
         if (_caches.Count < _caches.Capacity / 4)
             _caches.TrimExcess(2 * _caches.Count);
     }

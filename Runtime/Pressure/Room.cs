@@ -9,7 +9,7 @@ namespace MemTrace;
 /// </para>
 /// <para>
 /// A request that does not fit, and a check that finds a limit high, take the same steps: collect, evict, and collect what was
-/// evicted. <see cref="Collector"/> starts every collection, and <see cref="RegisteredCaches.Evict"/> makes every eviction.
+/// evicted. <see cref="Collector"/> starts every collection, and <see cref="CacheSet"/> makes every eviction.
 /// A request is refused only after these steps, or in the pause after they have left less than the limit's margin.
 /// </para>
 /// </remarks>
@@ -114,7 +114,7 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
 
     private Usage CollectAndEvict(Limit limit, Usage usage, Demand demand)
     {
-        long evictable = caches.EstimateEvictable(limit.Node);
+        long evictable = caches.Below(limit.Node).Forecast();
         demand = demand with { CanEvict = evictable > usage.MarginBytes };
 
         // Caches that fill the memory by themselves leave too little garbage to look for.
@@ -130,7 +130,7 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
             if (!collector.TryCollectEvicted(limit, demand, ref usage) || !demand.IsStrainedBy(usage))
                 return usage;
 
-            evictable = caches.EstimateEvictable(limit.Node);
+            evictable = caches.Below(limit.Node).Forecast();
         }
 
         usage = Evict(limit, demand, usage.With(usage.UsedBytes), evictable);
@@ -140,11 +140,13 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
 
     private Usage Evict(Limit limit, Demand demand, Usage alive, long evictableBytes)
     {
+        // Nothing is evicted for a request that still could not fit.
         alive = limit.WithoutDoubtfulBytes(alive);
-        if (!demand.IsMetBy(alive) && demand.IsWorthEvicting(alive, evictableBytes))
+        if (!demand.IsMetBy(alive) && demand.NeededBytes(alive) <= evictableBytes)
         {
             long wanted = alive.UsedBytes - limit.Marks.EvictionTarget(alive, demand.Bytes);
-            long freed = caches.Evict(wanted, limit.Node, demand.Cause);
+            long optional = wanted - demand.NeededBytes(alive);
+            long freed = caches.Below(limit.Node).Evict(new(freed => wanted - freed, optional, demand.Cause));
             limit.Evicted.Add(freed);
             limit.Pause.NoteEvicted(freed);
         }

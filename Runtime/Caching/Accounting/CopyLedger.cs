@@ -213,23 +213,10 @@ internal sealed class CopyLedger
         Shrink(0, toFit: pools);
     }
 
-    /// <summary>
-    /// An estimate, in constant time, of what evicting the entries below the index would free. It is zero only if
-    /// eviction can do nothing.
-    /// </summary>
-    public long EstimateFreeable(long index)
-    {
-        long tables = _ring.StorageBytes + _payload.StorageBytes;
-        long dropped = Math.Clamp(index - _ring.First, 0, _ring.Count);
-        long entries = dropped == 0 ? 0 : (_charges.Home[MemoryPart.Resident] + tables) / _ring.Count * dropped;
-        long spare = (_ring.CanShrink(0) ? _ring.StorageBytes : 0) + (_payload.CanShrink(0) ? _payload.StorageBytes : 0);
-        return entries + spare + _pool.IdleBytes + _pool.StorageBytes;
-    }
-
     /// <summary>The exact effect of evicting all persisted entries. The caller must not be inside the gate.</summary>
-    /// <param name="node">The cache's node or one above it.</param>
+    /// <param name="node">The cache's node or one above it, or null for the heap.</param>
     /// <param name="expired">Called at the next change, inside the gate. It must neither throw nor wait.</param>
-    public EvictionForecast Forecast(MemoryTrace node, Action? expired = null)
+    public EvictionForecast Forecast(MemoryTrace? node, Action? expired = null)
     {
         using var inside = new GateScope(this);
         if (IsClosed)

@@ -7,14 +7,14 @@ internal sealed partial class PayloadLedger
     /// The exact effect on payload and tables of dropping the entries before an index. It visits the entries that stay, and
     /// the holds if a copy is reported outside of the node. It allocates nothing. No copy may hold by index.
     /// </summary>
-    public EvictionForecast Forecast(in EntryRing ring, long firstKept, MemoryTrace node)
+    public EvictionForecast Forecast(in EntryRing ring, long firstKept, MemoryTrace? node)
     {
         long resident = charges.Home[MemoryPart.Resident];
         if (firstKept == ring.First)
             return new EvictionForecast(SpareStorage(_buffers.Count), resident + charges.Home[MemoryPart.Shared]);
 
         KeptPayload kept = FlagKept(ring, firstKept, isFlagged: true);
-        long leaving = charges.HasCopiesOutside(node) ? SharedBytesThatLeave(node) : 0;
+        long leaving = node is not null && charges.HasCopiesOutside(node) ? SharedBytesThatLeave(node) : 0;
         FlagKept(ring, firstKept, isFlagged: false);
         long tables = SpareStorage(_heldBuffers + kept.ResidentSlots);
         return new EvictionForecast(resident - kept.Resident + leaving + tables, kept.Resident + kept.Shared);

@@ -13,7 +13,7 @@ internal sealed class Quota
     public Quota(MemoryTrace node)
     {
         (Node, Tree) = (node, node.EnsureTree());
-        Progress = new LimitProgress(this);
+        (Progress, DuePlace) = (new LimitProgress(this), new(this));
     }
 
     public MemoryTrace Node { get; }
@@ -25,7 +25,10 @@ internal sealed class Quota
     public LimitProgress Progress { get; }
 
     /// <summary>Null until a cache at this node or below is registered.</summary>
-    public LimitCaches? Caches { get; set; }
+    public CacheSet? Caches { get; set; }
+
+    /// <summary>The limit's place in the list of the <see cref="Reclaimer"/>.</summary>
+    public LinkedListNode<Quota> DuePlace { get; }
 
     /// <summary>The request that holds up the others at this limit. Set under the queue's lock, and read without it.</summary>
     public ReservationRequest? OldestRequest

@@ -1,11 +1,13 @@
 namespace MemTrace;
 
-/// <summary>The registered caches under one limit, and how many bytes they could free there. Thread-safe.</summary>
+/// <summary>The registered caches of a node or of the process. It makes every forecast and every eviction. Thread-safe.</summary>
 /// <remarks>
 /// A request must not visit every cache. So the forecast of an entry cache is kept until that cache changes, and requests
 /// share one eviction order until it is used up. Locks are taken in this order: this lock, a cache's gate, this gate.
 /// </remarks>
-internal sealed class LimitCaches(Quota quota)
+/// <param name="node">Bytes are freed if they leave this node. With null, they must leave the heap.</param>
+/// <param name="changed">Called inside a cache's gate when its forecast has expired.</param>
+internal sealed class CacheSet(MemoryTrace? node, Action? changed = null)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<object, Member> _members = new(ReferenceEqualityComparer.Instance);
@@ -20,9 +22,6 @@ internal sealed class LimitCaches(Quota quota)
     private Gate _gate;
 
     private Queue<Member>? _order;
-
-    /// <summary>The limit's place in the list of the <see cref="Reclaimer"/>.</summary>
-    public LinkedListNode<Quota> DuePlace { get; } = new(quota);
 
     public void Add(RegisteredCache cache)
     {
@@ -56,8 +55,8 @@ internal sealed class LimitCaches(Quota quota)
         }
     }
 
-    /// <summary>By how much the limit's total would fall if all caches were evicted. It may run user code.</summary>
-    public long MeasureEvictable()
+    /// <summary>How many bytes an eviction of all caches would free. It may run user code.</summary>
+    public long Forecast()
     {
         long bytes;
         using (_lock.EnterUninterrupted())
@@ -66,16 +65,45 @@ internal sealed class LimitCaches(Quota quota)
             bytes = _forecastBytes;
         }
 
-        return UserCaches().Aggregate(bytes, (sum, cache) => Saturating.Add(sum, cache.EstimateEvictable()));
+        return UserCaches().Aggregate(bytes, (sum, cache) => Saturating.Add(sum, cache.ReadOffer()));
     }
 
     /// <summary>Called when a check has found out anew which caches are idle.</summary>
     public void ForgetOrder() => _order = null;
 
-    /// <summary>
-    /// The evictions to try: the rest of the shared order, then a new order, and then all that is left. It may run user code.
-    /// </summary>
-    public IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> Evictions()
+    /// <summary>Evicts until nothing is missing, or nothing is left. It may run user code.</summary>
+    /// <returns>The bytes that were freed.</returns>
+    public long Evict(EvictionGoal goal)
+    {
+        long freed = 0;
+        foreach ((RegisteredCache cache, EvictionScope scope) in Evictions())
+        {
+            freed = EvictOne(cache, scope, goal, freed);
+            long missing = goal.MissingAfter(freed);
+            if (missing <= 0 || (cache.HasFailed && Forecast() < missing - goal.OptionalBytes))
+                break;
+        }
+
+        return freed;
+    }
+
+    // A user's cache may free less in one call than it could. As a last resort it is asked for as long as that helps.
+    private static long EvictOne(RegisteredCache cache, EvictionScope scope, EvictionGoal goal, long freed)
+    {
+        long before = long.MaxValue;
+        while (goal.MissingAfter(freed) is > 0 and long missing && missing < before)
+        {
+            freed = Saturating.Add(freed, cache.Evict(scope, missing, goal.Cause));
+            if (scope != EvictionScope.All)
+                break;
+            before = missing;
+        }
+
+        return freed;
+    }
+
+    // The rest of the shared order, then a new order, and then all that is left.
+    private IEnumerable<(RegisteredCache Cache, EvictionScope Scope)> Evictions()
     {
         Queue<Member>? order = _order;
         while (order is not null && TakeNext(order) is { } cache)
@@ -105,22 +133,29 @@ internal sealed class LimitCaches(Quota quota)
         }
     }
 
+    // The longest idle first, and among equals the largest.
     private List<RegisteredCache> SortCaches()
     {
-        List<(RegisteredCache, long)> caches = [.. UserCaches().Select(cache => (cache, cache.EstimateEvictable()))];
+        List<(RegisteredCache Cache, long Bytes)> caches = [.. UserCaches().Select(cache => (cache, cache.ReadOffer()))];
         using (_lock.EnterUninterrupted())
         {
             RenewForecasts();
             caches.AddRange(_evictable.Select(member => (member.Cache, member.ForecastBytes)));
         }
 
-        return RegisteredCache.InEvictionOrder(caches);
+        return
+        [
+            .. caches
+                .Where(one => one.Bytes > 0)
+                .OrderByDescending(one => (one.Cache.IdleChecks, one.Bytes))
+                .Select(one => one.Cache),
+        ];
     }
 
-    private RegisteredCache[] UserCaches()
+    private RegisteredUserCache[] UserCaches()
     {
         using (_lock.EnterUninterrupted())
-            return _userCaches.Count == 0 ? [] : [.. _userCaches.Select(member => member.Cache)];
+            return _userCaches.Count == 0 ? [] : [.. _userCaches.Select(member => (RegisteredUserCache)member.Cache)];
     }
 
     // Caches that change meanwhile join the end of the list, and wait for the next call.
@@ -135,7 +170,7 @@ internal sealed class LimitCaches(Quota quota)
             SetExpired(member, false);
             try
             {
-                SetForecast(member, ((CopyLedger)member.Cache.Key).Forecast(quota.Node, member.Expire).FreedBytes);
+                SetForecast(member, ((CopyLedger)member.Cache.Key).Forecast(node, member.Expire).FreedBytes);
             }
             catch (OutOfMemoryException)
             {
@@ -170,15 +205,15 @@ internal sealed class LimitCaches(Quota quota)
     private void NoteChange(Member member)
     {
         SetExpired(member, true);
-        quota.Tree.Reclaimer.NoteBlocked(quota);
+        changed?.Invoke();
     }
 
     /// <summary>One cache. It counts once, however many <see cref="MemoryPressure"/> objects have registered it.</summary>
-    private sealed class Member
+    internal sealed class Member
     {
-        private readonly LimitCaches _owner;
+        private readonly CacheSet _owner;
 
-        public Member(LimitCaches owner) => (_owner, ExpiredPlace) = (owner, new(this));
+        public Member(CacheSet owner) => (_owner, ExpiredPlace) = (owner, new(this));
 
         /// <summary>Empty once the cache is unregistered, so that an old order does not keep it alive.</summary>
         public RegisteredCache[] Registrations { get; set; } = [];
