@@ -8,6 +8,13 @@ public abstract class HostTest : IAsyncDisposable
 {
     private WebApplication? _app;
 
+    // Set afterwards, because a host that begins in Development also validates its services.
+    protected HostTest()
+    {
+        Builder.Environment.EnvironmentName = Environments.Development;
+        Builder.Services.AddSingleton<IHostEnvironment>(Builder.Environment);
+    }
+
     protected static CancellationToken Token => TestContext.Current.CancellationToken;
 
     protected WebApplicationBuilder Builder { get; } = WebApplication.CreateEmptyBuilder(new());

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Claims;
 using Microsoft.AspNetCore.Authorization;
 
 namespace MemTrace.Hosting.Tests;
@@ -62,6 +61,7 @@ public sealed class PageAccessTests : HostTest
     [InlineData("/group/page/json")]
     public async Task WithARuleOfItsOwn_RemoteCallersAreAnswered(string path)
     {
+        Builder.Environment.EnvironmentName = Environments.Production;
         Builder.Services.AddAuthorization();
         await StartWithAsync(app =>
         {
@@ -74,28 +74,26 @@ public sealed class PageAccessTests : HostTest
     }
 
     [Theory]
-    [InlineData("admin", HttpStatusCode.OK)]
-    [InlineData("guest", HttpStatusCode.Forbidden)]
-    public async Task FallbackPolicy_Decides_EvenIfNoMiddlewareAppliesIt(string role, HttpStatusCode expected)
+    [InlineData("Production")]
+    [InlineData("Staging")]
+    public async Task OutsideDevelopment_ALocalCallerMayBeAProxy_AndIsRefused(string environment)
     {
-        Builder.Services.AddAuthorizationCore(options =>
-            options.FallbackPolicy = new AuthorizationPolicyBuilder().RequireRole("admin").Build()
-        );
-        await StartWithAsync(app =>
-        {
-            // The application would otherwise add that middleware by itself.
-            ((IApplicationBuilder)app).Properties["__AuthorizationMiddlewareSet"] = true;
-            app.Use(
-                (context, next) =>
-                {
-                    context.User = new(new ClaimsIdentity([new Claim(ClaimTypes.Role, role)], "test"));
-                    return next(context);
-                }
-            );
-            app.MapMemTrace();
-        });
+        Builder.Environment.EnvironmentName = environment;
+        await StartWithAsync(app => app.MapMemTrace());
 
-        Assert.Equal(expected, (await GetAsync("/debug/memory/json", "Caller", Remote)).Status);
+        foreach (string path in (string[])["/debug/memory", "/debug/memory/json"])
+            Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(path, "Caller", "127.0.0.1")).Status);
+    }
+
+    [Fact]
+    public async Task FallbackPolicyThatTheCallerMeets_DoesNotOpenThePage()
+    {
+        Builder.Services.AddAuthorization(options =>
+            options.FallbackPolicy = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build()
+        );
+        await StartWithAsync(app => app.MapMemTrace());
+
+        Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync("/debug/memory/json", "Caller", Remote)).Status);
     }
 
     [Fact]

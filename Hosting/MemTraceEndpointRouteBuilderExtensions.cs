@@ -10,8 +10,8 @@ public static class MemTraceEndpointRouteBuilderExtensions
 {
     /// <summary>Serves the read-only memory page at the pattern, and its data at <c>{pattern}/json</c>.</summary>
     /// <remarks>
-    /// The data includes node names and source file paths. So only local callers get it, unless the endpoints have
-    /// <c>RequireAuthorization()</c>, <c>AllowAnonymous()</c> or a fallback policy.
+    /// The data includes node names and source file paths. So only local callers get it, and only in the environment Development,
+    /// unless the endpoints have <c>RequireAuthorization()</c> or <c>AllowAnonymous()</c>. A fallback policy does not open it.
     /// </remarks>
     /// <returns>A builder whose conventions apply to both endpoints.</returns>
     /// <exception cref="ArgumentNullException">An argument is null.</exception>

@@ -3,16 +3,20 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Keeps the page from callers that are not local, unless the application has decided who may see it.</summary>
-/// <remarks>As metadata, it marks the page's endpoints.</remarks>
+/// <summary>Shows the page only to a developer on this machine, unless its endpoints say who may see it.</summary>
+/// <remarks>
+/// A proxy on this machine can look like a local caller, and a fallback policy usually admits every customer. So neither opens it.
+/// As metadata, it marks the page's endpoints.
+/// </remarks>
 internal sealed class PageAccess
 {
     private const string Refusal =
-        "The memory page answers only callers on this machine. To serve others, add RequireAuthorization() or "
-        + "AllowAnonymous() to MapMemTrace(), or set a fallback policy with AddAuthorization().";
+        "The memory page answers only callers on this machine, and only in the environment Development. To serve others, "
+        + "add RequireAuthorization() or AllowAnonymous() to MapMemTrace().";
 
     // The middleware for forwarded headers renames those that it has applied to X-Original-*.
     private static readonly string[] s_proxyHeaders = ["Forwarded", "X-Forwarded-", "X-Original-", "X-Real-IP", "Via"];
@@ -22,7 +26,7 @@ internal sealed class PageAccess
         {
             // The output cache ignores 'no-store'. It would serve old figures, and to callers that are not checked here.
             context.Features.Get<IOutputCacheFeature>()?.Context.AllowCacheStorage = false;
-            if (HasOwnRule(context.GetEndpoint()) || IsLocal(context) || await MeetsFallbackPolicyAsync(context))
+            if (HasOwnRule(context.GetEndpoint()) || (IsDevelopment(context) && IsLocal(context)))
                 await handler(context);
             else
                 await Results.Text(Refusal, statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
@@ -30,6 +34,9 @@ internal sealed class PageAccess
 
     private static bool HasOwnRule(Endpoint? endpoint) =>
         endpoint?.Metadata.Any(static item => item is IAuthorizeData or IAllowAnonymous) == true;
+
+    private static bool IsDevelopment(HttpContext context) =>
+        context.RequestServices.GetService<IHostEnvironment>()?.IsDevelopment() == true;
 
     // A web page can make its own name resolve to this machine, so the host name counts too.
     private static bool IsLocal(HttpContext context) =>
@@ -45,14 +52,4 @@ internal sealed class PageAccess
 
     private static bool IsProxyHeader(string name) =>
         s_proxyHeaders.Any(start => name.StartsWith(start, StringComparison.OrdinalIgnoreCase));
-
-    // Routing fails an endpoint whose own rule no middleware has applied, but it does not know of a fallback policy.
-    private static async Task<bool> MeetsFallbackPolicyAsync(HttpContext context)
-    {
-        IServiceProvider services = context.RequestServices;
-        return services.GetService<IAuthorizationPolicyProvider>() is { } policies
-            && await policies.GetFallbackPolicyAsync() is { } policy
-            && await services.GetRequiredService<IAuthorizationService>().AuthorizeAsync(context.User, context, policy)
-                is { Succeeded: true };
-    }
 }

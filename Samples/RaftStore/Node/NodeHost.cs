@@ -40,7 +40,8 @@ internal static class NodeHost
         MemoryTrace? trace = app.Services.GetService<MemoryTrace>();
         if (trace is not null)
         {
-            app.MapMemTrace(PagePath);
+            // The node listens only on loopback, and is in no environment Development.
+            app.MapMemTrace(PagePath).AllowAnonymous();
             app.MapHealthChecks("/health");
             app.MapGet("/trace", () => trace.Snapshot().ToString());
         }
