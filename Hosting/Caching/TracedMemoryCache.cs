@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
@@ -29,9 +30,14 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         MemoryTrace root,
         MemoryPressure pressure,
         MemoryCacheRegistration registration,
-        CachePlatform platform
+        CachePlatform platform,
+        IMeterFactory meters
     )
+#if NET11_0_OR_GREATER
+        : base(options, loggers, meters)
+#else
         : base(options, loggers)
+#endif
     {
         (_options, _pressure) = (options.Value, pressure);
         var logger = new GuardedLogger(loggers);

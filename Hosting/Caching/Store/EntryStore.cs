@@ -49,7 +49,7 @@ internal sealed class EntryStore(TracedMemoryCache cache, LinkFilter? links, boo
             if (victim.Traced.HasCallbacks)
                 ReplaceReason(victim.Entry.PostEvictionCallbacks, victim.Reason);
             if (countsLookups)
-                cache.Remove(victim.Entry.Key);
+                RemoveAndCount(victim);
             else
                 LookUp(victim.Entry.Key);
         }
@@ -63,6 +63,13 @@ internal sealed class EntryStore(TracedMemoryCache cache, LinkFilter? links, boo
             LookUp(victim.Entry.Key);
             throw;
         }
+    }
+
+    private void RemoveAndCount(in Victim victim)
+    {
+        cache.Remove(victim.Entry.Key);
+        if (victim.Traced.HasLeft)
+            EvictionStatistic.Increment(cache);
     }
 
     // The registrations are replaced, not changed, because entries with the same options share them.
