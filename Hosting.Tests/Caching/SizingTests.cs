@@ -51,6 +51,21 @@ public sealed class SizingTests : CacheTest
     }
 
     [Fact]
+    public void ObjectsOfTheProcess_CostNothing_AsInAWatch()
+    {
+        object[] stops =
+        [
+            System.Diagnostics.Tracing.EventSource.GetSources().First(),
+            typeof(string).GetMethod(nameof(string.Insert))!.GetParameters()[0],
+            Thread.CurrentThread,
+            System.Globalization.CultureInfo.InvariantCulture,
+            Root,
+        ];
+
+        Assert.All(stops, stop => Assert.Equal(BytesOf(new object?[1]), BytesOf(new[] { stop })));
+    }
+
+    [Fact]
     public void Matrix_CountsItsElements() =>
         Assert.InRange(
             BytesOf(

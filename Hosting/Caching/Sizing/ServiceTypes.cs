@@ -35,7 +35,7 @@ internal sealed class ServiceTypes(IEnumerable<ServiceDescriptor> services)
             return ServiceRole.Scope;
         if (Array.Exists(s_opaque, type.IsAssignableTo))
             return ServiceRole.Opaque;
-        if (Infrastructure.Includes(type) || Array.Exists(s_hostInfrastructure, type.IsAssignableTo))
+        if (ObjectRoles.EndsEntry(type) || Array.Exists(s_hostInfrastructure, type.IsAssignableTo))
             return ServiceRole.Infrastructure;
 
         bool isOfOpenGeneric = type.IsGenericType && _singletons.Contains(type.GetGenericTypeDefinition());

@@ -46,10 +46,10 @@ internal static class ObjectRoles
         new(typeof(RentalTable), ObjectRole.Stop, EndsWatch: true),
         new(typeof(GrowthMeasurement), ObjectRole.Stop, EndsWatch: true),
         // These lead far beyond one field. The analyzer's WalkStops knows those that can hide payload from a watch.
-        new(typeof(Task), ObjectRole.Plain, EndsWatch: true),
-        new(typeof(Delegate), ObjectRole.Delegate, EndsWatch: true),
+        new(typeof(Task), ObjectRole.Plain, EndsWatch: true) { EndsEntry = false },
+        new(typeof(Delegate), ObjectRole.Delegate, EndsWatch: true) { EndsEntry = false },
         new(typeof(CancellationTokenSource), ObjectRole.Waiters, EndsWatch: true),
-        new(typeof(IServiceProvider), ObjectRole.Plain, EndsWatch: true),
+        new(typeof(IServiceProvider), ObjectRole.Plain, EndsWatch: true) { EndsEntry = false },
         new(typeof(ITimer), ObjectRole.Plain, EndsWatch: true),
         new(typeof(TaskScheduler), ObjectRole.Plain, EndsWatch: true),
         // Many fields share these.
@@ -70,6 +70,9 @@ internal static class ObjectRoles
 
     /// <summary>Whether the walk of a watched field stops at the type's objects.</summary>
     public static bool EndsWatch(Type type) => Array.Exists(s_rows, row => row.EndsWatch && row.Fits(type));
+
+    /// <summary>Whether the walk of a value in the traced <c>IMemoryCache</c> stops there.</summary>
+    public static bool EndsEntry(Type type) => Array.Exists(s_rows, row => row.EndsEntry && row.Fits(type));
 
     /// <summary>Whether its objects can grow for a while in a healthy program. They alone lead to none of its data.</summary>
     public static bool IsBookkeeping(Type type) => s_bookkeeping.Contains(HeapLayout.DefinitionOf(type).FullName);
@@ -115,6 +118,9 @@ internal static class ObjectRoles
 
     private sealed record Row(Type Base, ObjectRole Role, bool EndsWatch)
     {
+        /// <summary>A cached value owns what its delegates and tasks keep, and a host knows which providers are its own.</summary>
+        public bool EndsEntry { get; init; } = EndsWatch;
+
         public bool Fits(Type type) =>
             Base.IsGenericTypeDefinition
                 ? Lineage(type).Any(one => HeapLayout.DefinitionOf(one) == Base)
