@@ -110,6 +110,7 @@ public sealed class AdmissionTests : HostTest
         {
             await StatusAsync("/work");
             monitor.LogChanges();
+            App.Services.GetRequiredService<HolderLog>().LogIfRequested();
         }
 
         source.UsedBytes = 0;

@@ -32,6 +32,10 @@ public static class MemTraceServiceCollectionExtensions
             services.AddOptions<MemTraceOptions>().Configure<IServiceProvider>(BindConfiguration);
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
+            services.TryAddSingleton(HostPlatform.Real);
+            services.AddSingleton(provider => new PlainCaches(services, provider, provider.GetRequiredService<HostPlatform>()));
+            services.AddSingleton<OutageMonitor>().AddSingleton<OutOfMemoryMonitor>();
+            services.AddSingleton<HolderLog>().AddSingleton<FillingHeapMonitor>();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();
             services.AddSingleton<StallMonitor>().AddSingleton<LeakMonitor>().AddSingleton<IncompleteMonitor>();
             services.AddSingleton<UnseenHeapMonitor>().AddSingleton<NativeGrowthMonitor>();

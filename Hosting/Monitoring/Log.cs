@@ -225,4 +225,11 @@ internal static partial class Log
             + "pile up. This is logged once."
     )]
     public static partial void NativeMemoryGrowing(this ILogger logger, long growthBytes, long nativeBytes);
+
+    [LoggerMessage(
+        28,
+        LogLevel.Warning,
+        "The live heap has passed two thirds of its limit: {LiveBytes} of {LimitBytes} bytes. This is logged once."
+    )]
+    public static partial void HeapFilling(this ILogger logger, long liveBytes, long limitBytes);
 }

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace MemTrace.Hosting;
 
-internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor stalls, IncompleteMonitor incomplete)
+internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor stalls, IncompleteMonitor incomplete, OutageMonitor outage, OutOfMemoryMonitor failures)
     : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken)
@@ -15,6 +15,11 @@ internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor st
         IReadOnlyList<MemoryMeasure> measures = monitor.Pressure.Measures;
         string description = measures is [var deciding, ..] ? Describe(level, deciding) : "Memory is not measured yet.";
         Stall? stall = stalls.Find().FirstOrDefault();
+        (bool isOutage, bool hasFailed) = (outage.Update(), failures.HasFailedRecently);
+        if (isOutage)
+            description += " Memory has had no room for over 30 s, and most requests were refused.";
+        if (hasFailed)
+            description += " An allocation has failed in the last 30 s.";
         if (stall is not null)
             description += " " + stall.Describe();
         if (incomplete.Describe() is { } nodes)
@@ -22,8 +27,8 @@ internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor st
 
         // A full cache passes through NearHigh before every eviction, so that level is healthy.
         HealthStatus status =
-            measures.Any(measure => measure.UsedBytes > measure.LimitBytes) ? HealthStatus.Unhealthy
-            : level == MemoryPressureLevel.High || stall is not null ? HealthStatus.Degraded
+            isOutage || measures.Any(measure => measure.UsedBytes > measure.LimitBytes) ? HealthStatus.Unhealthy
+            : level == MemoryPressureLevel.High || stall is not null || hasFailed ? HealthStatus.Degraded
             : HealthStatus.Healthy;
         return Task.FromResult(new HealthCheckResult(status < worst ? worst : status, description));
     }

@@ -14,6 +14,8 @@ internal sealed class PressureMonitor
         IOptions<MemTraceOptions> accessor,
         HostLimits limits,
         GuardedLogger logger,
+        HostPlatform platform,
+        PlainCaches plainCaches,
         IMemoryUsageSource? source = null,
         CgroupMemoryUsage? container = null
     )
@@ -41,8 +43,11 @@ internal sealed class PressureMonitor
                 LowMark = options.LowMark,
                 RequestsCollections = options.RequestsCollections,
                 LevelChanged = LogLevelChange,
-            }
+            },
+            platform.Heap,
+            platform.ReadClock
         );
+        Pressure.Register(plainCaches);
     }
 
     public MemoryPressure Pressure { get; }

@@ -75,6 +75,18 @@ public sealed class HeapGuardTests
         Assert.Equal([Generation0], _heap.Requested);
     }
 
+    [Theory]
+    [InlineData(0, MemoryPressureLevel.Normal)]
+    [InlineData(410, MemoryPressureLevel.High)]
+    public void Gaps_AreInUse_OnlyIfACompactionLeavesThem(int pinnedBytes, MemoryPressureLevel level)
+    {
+        KeepOld(500);
+        (_heap.GapBytes, _heap.PinnedGapBytes) = (410, pinnedBytes);
+
+        Assert.Equal((pinnedBytes > 0, level), (_pressure.MustReject(0), _pressure.Check()));
+        Assert.Equal([Generation0, Generation1, Decommitting], _heap.Requested);
+    }
+
     [Fact]
     public void MarksForABudget_DoNotApplyToTheHeap()
     {

@@ -10,10 +10,11 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     private long? _leftBytes;
     private long _leftOldBytes;
     private long _garbageAtNextRead;
+    private long _compactedGapBytes;
 
     public long AllocatedBytes { get; private set; }
 
-    public long AllocatedByThread => 0;
+    public long AllocatedByThread { get; set; }
 
     public long Collections { get; private set; }
 
@@ -24,6 +25,16 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     public bool PrefersLowLatency { get; set; }
 
     public long WorkingBytes { get; set; }
+
+    public bool IsBeingRead { get; set; }
+
+    public long DescriptionBytes { get; set; }
+
+    /// <summary>The free space between objects.</summary>
+    public long GapBytes { get; set; }
+
+    /// <summary>The part of it that lies between pinned objects. A compacting collection closes the rest.</summary>
+    public long PinnedGapBytes { get; set; }
 
     public long LiveBytes => _youngLive + _oldLive;
 
@@ -59,7 +70,11 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     {
         if (Interlocked.Exchange(ref _garbageAtNextRead, 0) is > 0 and long garbage)
             AddGarbage(garbage);
-        return new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes);
+        return new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes)
+        {
+            GapBytes = GapBytes,
+            FixedGapBytes = Math.Min(GapBytes, _compactedGapBytes),
+        };
     }
 
     public void Collect(CollectionKind kind)
@@ -67,7 +82,11 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
         Requested.Add(kind);
         CollectByItself(isFull: kind > CollectionKind.Generation1);
         if (kind == CollectionKind.Decommitting)
+        {
+            GapBytes = _compactedGapBytes = Math.Min(GapBytes, PinnedGapBytes);
             Commit(Bytes);
+        }
+
         AddGarbage(GarbageAfterCollection);
         _garbageAtNextRead = LateGarbageAfterCollection;
     }

@@ -8,8 +8,9 @@ namespace MemTrace;
 /// of its last reading is spent.
 /// </para>
 /// <para>
-/// A request that does not fit, and a check that finds a limit high, take the same steps: collect, evict, and collect what was
-/// evicted. <see cref="Collector"/> starts every collection, and <see cref="CacheSet"/> makes every eviction.
+/// A request that does not fit, and a check that finds a limit high, take the same steps: collect, drop expired entries, evict,
+/// collect what was evicted, and compact the plain caches.
+/// <see cref="Collector"/> starts every collection, and <see cref="CacheSet"/> makes every eviction.
 /// A request is refused only after these steps, or in the pause after they have left less than the limit's margin.
 /// </para>
 /// </remarks>
@@ -20,33 +21,54 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
     // The sum of all sizes that were admitted. It may wrap around.
     private long _declaredBytes;
 
-    private Spending Spent => new(collector.Heap.AllocatedBytes, Volatile.Read(ref _declaredBytes));
+    private Shortage? _shortage;
 
-    /// <summary>Whether the last readings leave room for the bytes.</summary>
-    public bool IsKnownToFit(long bytes)
+    public PlainCacheRelief? PlainCaches { get; set; }
+
+    /// <summary>Null while the heap and the container have room.</summary>
+    public Shortage? Shortage => Volatile.Read(ref _shortage);
+
+    public Spending Spent => new(collector.Heap.AllocatedBytes, Volatile.Read(ref _declaredBytes));
+
+    /// <summary>Whether the last readings leave room.</summary>
+    public bool HasKnownRoom(Spending spent)
     {
-        Spending spent = Spent;
         foreach (Limit limit in limits)
         {
-            if (!limit.Allowance.Covers(spent, bytes))
+            if (!limit.Allowance.Covers(spent, bytes: 0))
                 return false;
         }
 
         return true;
     }
 
-    /// <summary>Whether the bytes fit under every limit. It makes room on this thread if they do not fit yet.</summary>
-    public bool TryAdmit(long bytes)
+    /// <summary>Admits the bytes if they fit under every limit. It makes room on this thread if they do not fit yet.</summary>
+    /// <returns>The first limit that has no room for them, or null.</returns>
+    public Limit? Admit(long bytes)
     {
         Spending spent = Spent;
         foreach (Limit limit in limits)
         {
-            if (!limit.Allowance.Covers(spent, bytes) && !TryMakeRoom(limit, bytes))
-                return false;
+            if (!Fits(limit, spent, bytes))
+                return limit;
         }
 
         if (bytes > 0)
             Interlocked.Add(ref _declaredBytes, bytes);
+        return null;
+    }
+
+    /// <summary>Whether each limit has room, but for those of the <see cref="Shortage"/>. It makes no room under these.</summary>
+    public bool HasRoomBesideShortage()
+    {
+        Spending spent = Spent;
+        foreach (Limit limit in limits)
+        {
+            // To find that a limit has no room can make it short.
+            if (!limit.IsShort && !Fits(limit, spent, bytes: 0) && !limit.IsShort)
+                return false;
+        }
+
         return true;
     }
 
@@ -64,6 +86,7 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
             if (bytes <= usage.CeilingBytes)
                 usage = Relieve(limit, usage, demand);
             limit.Renew(spent, usage, heldBytes);
+            NoteShortage();
             if (demand.Bytes <= usage.RoomBytes)
                 return true;
         }
@@ -90,7 +113,19 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
         bool awaitsReading = limit.Node is not null && collector.IsReading;
         Usage after = awaitsReading ? before : Relieve(limit, before, demand);
         limit.RenewAfterCheck(spent, after, collector.Clock());
+        NoteShortage();
         return (before, after);
+    }
+
+    private bool Fits(Limit limit, Spending spent, long bytes) =>
+        limit.Allowance.Covers(spent, bytes) || TryMakeRoom(limit, bytes);
+
+    private void NoteShortage()
+    {
+        if (!Array.Exists(limits, static limit => limit.IsShort))
+            Volatile.Write(ref _shortage, null);
+        else if (Shortage is null)
+            Interlocked.CompareExchange(ref _shortage, new Shortage(limits, collector), null);
     }
 
     private Usage Relieve(Limit limit, Usage usage, Demand demand)
@@ -120,33 +155,42 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
         // Caches that fill the memory by themselves leave too little garbage to look for.
         bool isFullOfCaches = limit.Node is null && evictable >= limit.Marks.NearHighBytes(usage);
         bool isAllAlive = isFullOfCaches || collector.TryCollect(limit, demand, ref usage);
+        if (!isFullOfCaches)
+            usage = PlainCaches?.DropExpired(limit, demand, usage) ?? usage;
         if (demand.IsMetBy(usage))
             return usage;
 
+        usage = EvictAndCollect(limit, demand, usage, isAllAlive);
+
+        // What a reading has counted is no garbage.
+        return isAllAlive || limit.Node is not null ? PlainCaches?.Compact(limit, demand, usage) ?? usage : usage;
+    }
+
+    private Usage EvictAndCollect(Limit limit, Demand demand, Usage usage, bool isAllAlive)
+    {
         if (!isAllAlive && usage.KeptBytes < usage.UsedBytes)
         {
             // Nothing is evicted for bytes that may be garbage. To free the evicted ones can show that they are not.
-            usage = Evict(limit, demand, usage.With(usage.KeptBytes), evictable);
+            usage = Evict(limit, demand, usage.With(usage.KeptBytes));
             if (!collector.TryCollectEvicted(limit, demand, ref usage) || !demand.IsStrainedBy(usage))
                 return usage;
-
-            evictable = caches.Below(limit.Node).Forecast();
         }
 
-        usage = Evict(limit, demand, usage.With(usage.UsedBytes), evictable);
+        usage = Evict(limit, demand, usage.With(usage.UsedBytes));
         collector.TryCollectEvicted(limit, demand, ref usage);
         return usage;
     }
 
-    private Usage Evict(Limit limit, Demand demand, Usage alive, long evictableBytes)
+    private Usage Evict(Limit limit, Demand demand, Usage alive)
     {
         // Nothing is evicted for a request that still could not fit.
         alive = limit.WithoutDoubtfulBytes(alive);
-        if (!demand.IsMetBy(alive) && demand.NeededBytes(alive) <= evictableBytes)
+        CacheSet set = caches.Below(limit.Node);
+        if (!demand.IsMetBy(alive) && demand.NeededBytes(alive) <= set.Forecast())
         {
             long wanted = alive.UsedBytes - limit.Marks.EvictionTarget(alive, demand.Bytes);
             long optional = wanted - demand.NeededBytes(alive);
-            long freed = caches.Below(limit.Node).Evict(new(freed => wanted - freed, optional, demand.Cause));
+            long freed = set.Evict(new(freed => wanted - freed, optional, demand.Cause));
             limit.Evicted.Add(freed);
             limit.Pause.NoteEvicted(freed);
         }

@@ -17,6 +17,8 @@ internal sealed class TypeFacts : TypeLayout
     // The fields in which the hash tables of the .NET libraries keep integers that are no elements.
     private static readonly string[] s_bucketFields = ["_buckets", "_countPerLock", "_hashTable"];
 
+    private static int s_count;
+
     // Zero unless the type is a string or an array of numbers.
     private readonly int _numberBytes;
     private readonly bool _endsWatch;
@@ -27,6 +29,7 @@ internal sealed class TypeFacts : TypeLayout
     private TypeFacts(Type type, ObjectRole role)
         : base(type, mayCompile: role != ObjectRole.Stop)
     {
+        Interlocked.Increment(ref s_count);
         (Type, Role) = (type, role);
         _endsWatch = role == ObjectRole.Stop || ObjectRoles.EndsWatch(type);
         if (role == ObjectRole.Stop)
@@ -67,6 +70,9 @@ internal sealed class TypeFacts : TypeLayout
         if (Assemblies.IsOwn(owner))
             (Role, AwaitName) = (ObjectRole.Await, _pausedMethod);
     }
+
+    /// <summary>How many types the process has described.</summary>
+    public static int Count => Volatile.Read(ref s_count);
 
     public Type Type { get; }
 

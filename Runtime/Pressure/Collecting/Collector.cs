@@ -24,7 +24,7 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
         bool isDue =
             limit.Pause.IsOver(clock(), isUrgent: demand.IsRequest || demand.CanEvict)
             || (demand.IsRequest && limit.Pause.Spares(demand.Bytes));
-        return isDue && Run(limit, demand, isAfterEviction: false, ref usage);
+        return isDue && Run(limit, demand, limit.ChooseCollections(demand, isAfterEviction: false), ref usage);
     }
 
     /// <summary>Frees the evicted bytes if they are many and the limit still counts them. Few have to wait for the end of a pause.</summary>
@@ -33,19 +33,23 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
     {
         bool isStrained = demand.IsStrainedBy(usage);
         return (limit.ShowsEvictedBytes || isStrained) && limit.Evicted.Bytes > usage.MarginBytes
-            ? Run(limit, demand, isAfterEviction: true, ref usage)
+            ? Run(limit, demand, limit.ChooseCollections(demand, isAfterEviction: true), ref usage)
             : isStrained && TryCollect(limit, demand, ref usage);
     }
+
+    /// <summary>Finds out what the plain caches have freed.</summary>
+    public void CollectDropped(Limit limit, Demand demand, ref Usage usage) =>
+        Run(limit, demand, limit.ChooseCollectionsAfterDrop(demand), ref usage);
 
     /// <summary>Runs a full collection and then reads the trees, which takes the bytes of dead owners out of them.</summary>
     /// <returns>Whether it has begun.</returns>
     public bool TryCollectAndRead(TreeSamplers[] trees) => MayCollect && _reading.TryRun(trees, TryCollectFully);
 
-    private bool Run(Limit limit, Demand demand, bool isAfterEviction, ref Usage usage)
+    private bool Run(Limit limit, Demand demand, IEnumerable<CollectionKind> kinds, ref Usage usage)
     {
         long startedAt = clock();
         bool hasCollected = false;
-        foreach (CollectionKind kind in limit.ChooseCollections(demand, isAfterEviction))
+        foreach (CollectionKind kind in kinds)
         {
             long allocatedBefore = heap.AllocatedBytes;
             bool hasRun =
@@ -75,7 +79,8 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
         return TryCollect(CollectionKind.Background) && heap.LastFullCollection > before;
     }
 
-    private bool TryCollect(CollectionKind kind)
+    /// <returns>Whether it was allowed to.</returns>
+    public bool TryCollect(CollectionKind kind)
     {
         if (!MayCollect)
             return false;

@@ -12,4 +12,11 @@ internal readonly record struct HeapFigures(
     long OldBytes,
     long CommittedBytes,
     long LimitBytes
-);
+)
+{
+    /// <summary>The free space between objects that the last collection has left. It counts toward the limit too.</summary>
+    public long GapBytes { get; init; }
+
+    /// <summary>The part of it that a full compacting collection could not close, because pinned objects lie between.</summary>
+    public long FixedGapBytes { get; init; }
+}

@@ -24,6 +24,12 @@ internal interface IHeap
     /// <summary>The room that the collector and a first reading of the holders need, however low the limit is.</summary>
     long WorkingBytes { get; }
 
+    /// <summary>Whether a reading of holders runs. Its tables are alive until it ends.</summary>
+    bool IsBeingRead { get; }
+
+    /// <summary>About how much the readings have kept to describe types.</summary>
+    long DescriptionBytes { get; }
+
     HeapFigures Read();
 
     /// <summary>Runs a collection, and waits for its end. Only <see cref="Collector"/> calls it.</summary>

@@ -6,6 +6,7 @@ namespace MemTrace;
 internal sealed class ManagedHeap : IHeap
 {
     private const int MaxWaitMilliseconds = 5000;
+    private const long BytesPerDescription = 2000;
 
     private ManagedHeap() { }
 
@@ -27,6 +28,10 @@ internal sealed class ManagedHeap : IHeap
     // In 128 MiB, the collector needs 11 MB. To describe the 2,500 types of a large host keeps 5 MB, and the walk needs 3.
     public long WorkingBytes => 20_000_000;
 
+    public bool IsBeingRead => WatchSampler.IsAnyReading;
+
+    public long DescriptionBytes => TypeFacts.Count * BytesPerDescription;
+
     public HeapFigures Read()
     {
         GCMemoryInfo last = GC.GetGCMemoryInfo();
@@ -36,7 +41,12 @@ internal sealed class ManagedHeap : IHeap
             old += generation.SizeAfterBytes - generation.FragmentationAfterBytes;
 
         long left = HeapUsage.HasEnded(last) ? HeapUsage.LeftBy(last) : bytes;
-        return new(bytes, left, old, last.TotalCommittedBytes, last.TotalAvailableMemoryBytes);
+        GCMemoryInfo full = GC.GetGCMemoryInfo(GCKind.FullBlocking);
+        return new(bytes, left, old, last.TotalCommittedBytes, last.TotalAvailableMemoryBytes)
+        {
+            GapBytes = last.FragmentedBytes,
+            FixedGapBytes = full.Compacted ? Math.Min(full.FragmentedBytes, last.FragmentedBytes) : 0,
+        };
     }
 
     public void Collect(CollectionKind kind)

@@ -1,3 +1,5 @@
+using static MemTrace.CollectionKind;
+
 namespace MemTrace;
 
 /// <summary>The managed heap, under the collector's limit or a lower one of the options.</summary>
@@ -8,6 +10,8 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     private const double LowestCeiling = 0.8;
 
     public override bool ShowsEvictedBytes => true;
+
+    public override bool IsEnforced => optionBytes is null;
 
     protected override bool RestsOnACount => false;
 
@@ -23,26 +27,22 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)
     {
         // So near its own limit, the collector would soon block by itself. Freed regions that stay committed can fail an allocation.
-        long limitBytes = Heap.Read().LimitBytes;
-        bool isEnforced = !(optionBytes < Usage.ShareOf(limitBytes, CeilingShareOf(limitBytes)));
-        if (isAfterEviction)
-            return [isEnforced ? CollectionKind.Decommitting : CollectionKind.Background];
+        if (!ReachesCeiling(Heap.Read()))
+            return isAfterEviction ? [Background] : [Generation0, Generation1, Background];
 
-        return
-        [
-            CollectionKind.Generation0,
-            CollectionKind.Generation1,
-            isEnforced ? CollectionKind.Blocking : CollectionKind.Background,
-        ];
+        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, HasLargeGaps() ? Decommitting : Blocking];
     }
 
     protected override Usage ReadUsage()
     {
         HeapFigures heap = Heap.Read();
-        long kept = Math.Min(heap.Bytes, heap.LeftBytes);
+
+        // Gaps use the collector's limit. Like garbage, they are room until a collection has failed to free them.
+        (long gaps, long fixedGaps) = ReachesCeiling(heap) ? (heap.GapBytes, heap.FixedGapBytes) : (0, 0);
+        long kept = Math.Min(heap.Bytes, heap.LeftBytes) + fixedGaps;
 
         // Without a collection to tell, new bytes are not held against a request.
-        long used = collector.MayCollect ? heap.Bytes : kept;
+        long used = collector.MayCollect ? heap.Bytes + gaps : kept;
 
         // A table that has failed to grow in a full heap tries again with each request, and takes all other threads' room meanwhile.
         return Usage.UnderEnforced(new(used, heap.LimitBytes), CeilingShareOf(heap.LimitBytes), optionBytes) with
@@ -51,6 +51,11 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
             KeepsMarginFree = Pause.LacksMargin,
         };
     }
+
+    private bool ReachesCeiling(HeapFigures heap) =>
+        !(optionBytes < Usage.ShareOf(heap.LimitBytes, CeilingShareOf(heap.LimitBytes)));
+
+    private bool HasLargeGaps() => Heap.Read().GapBytes > Read().MarginBytes;
 
     private double CeilingShareOf(long limitBytes) =>
         Math.Clamp(1 - (double)Heap.WorkingBytes / limitBytes, LowestCeiling, HighestCeiling);

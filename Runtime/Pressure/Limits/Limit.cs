@@ -8,6 +8,8 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
 
     private volatile Moment _moment = new(StartedAt: -Allowance.MomentMilliseconds, DeclaredBytes: 0, UsedBytes: 0);
 
+    private volatile bool _isShort;
+
     public MemoryMeasureKind Kind => kind;
 
     /// <summary>The node whose bytes it limits. Null if it limits those of all caches.</summary>
@@ -15,6 +17,15 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
 
     /// <summary>Why the last reading has failed, or null.</summary>
     public virtual Exception? Failure => null;
+
+    /// <summary>Whether it is the limit of the collector or the kernel, and not one that the user has set.</summary>
+    public virtual bool IsEnforced => false;
+
+    /// <summary>Whether it is enforced, and its last reading has left no room.</summary>
+    public bool IsShort => _isShort;
+
+    /// <summary>Whether its usage includes caches that nothing counts.</summary>
+    public virtual bool SeesPlainCaches => ShowsEvictedBytes;
 
     public Marks Marks { get; init; } = Marks.Default;
 
@@ -65,6 +76,7 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     public void Renew(Spending spent, Usage usage, long heldBytes)
     {
         long room = Saturating.Add(usage.RoomBytes, -heldBytes);
+        _isShort = IsEnforced && room < 0;
         Allowance.Renew(
             spent,
             RestsOnACount ? new(Math.Max(room, MinAllocatedBetweenCounts), room) : new(room, long.MaxValue)
@@ -79,6 +91,10 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
 
     /// <summary>The collections that can meet a demand, cheapest first. Each is chosen after the one before it has run.</summary>
     public abstract IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction);
+
+    /// <summary>The collections that show what the plain caches have dropped.</summary>
+    public virtual IEnumerable<CollectionKind> ChooseCollectionsAfterDrop(Demand demand) =>
+        ChooseCollections(demand, isAfterEviction: true);
 
     protected abstract Usage ReadUsage();
 

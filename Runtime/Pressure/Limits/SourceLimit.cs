@@ -13,6 +13,8 @@ internal sealed class SourceLimit(IMemoryUsageSource source, long? optionBytes, 
 
     public override bool ShowsEvictedBytes => !source.ShowsFreedBytesAtOnce;
 
+    public override bool IsEnforced => Kind == MemoryMeasureKind.Container && optionBytes is null;
+
     protected override bool RestsOnACount => Kind == MemoryMeasureKind.Custom;
 
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)

@@ -18,6 +18,8 @@ internal sealed class TraceLimit : Limit
 
     public override bool ShowsEvictedBytes => false;
 
+    public override bool SeesPlainCaches => Node is { LimitedGrowth: not null, LastRecount: not null };
+
     protected override bool RestsOnACount => Node.LimitedGrowth is null;
 
     // Only a reading can tell whether bytes that have survived are in the watched fields.
@@ -35,6 +37,8 @@ internal sealed class TraceLimit : Limit
             CollectionKind.WithReading,
         ];
     }
+
+    public override IEnumerable<CollectionKind> ChooseCollectionsAfterDrop(Demand demand) => [CollectionKind.WithReading];
 
     protected override Usage ReadUsage()
     {

@@ -1,0 +1,103 @@
+using Microsoft.Extensions.Caching.Distributed;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Internal;
+
+namespace MemTrace.Hosting.Tests;
+
+public sealed class PlainCacheTests : SimulatedHostTest
+{
+    private readonly Clock _clock = new();
+
+    private PlainCaches Caches => App.Services.GetRequiredService<PlainCaches>();
+
+    [Fact]
+    public async Task FullHeap_CompactsTheContainersCache_ButTakesOnlyExpiredSessions()
+    {
+        Builder.Services.AddMemoryCache().AddDistributedMemoryCache(options => options.Clock = _clock);
+        await StartGuardedAsync();
+        var cache = (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
+        IDistributedCache sessions = App.Services.GetRequiredService<IDistributedCache>();
+        cache.Set("pinned", 0, new MemoryCacheEntryOptions { Priority = CacheItemPriority.NeverRemove });
+        cache.Set("page", 0);
+        sessions.Set("old", [1], new() { SlidingExpiration = TimeSpan.FromSeconds(1) });
+        sessions.Set("new", [1], new() { SlidingExpiration = TimeSpan.FromHours(1) });
+        _clock.UtcNow += TimeSpan.FromSeconds(2);
+
+        Fill(percent: 91);
+
+        // Only a session that has left stays away when the time runs back.
+        _clock.UtcNow -= TimeSpan.FromSeconds(2);
+        Assert.Equal(["pinned"], cache.Keys);
+        Assert.Equal((false, true), (sessions.Get("old") is not null, sessions.Get("new") is not null));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task CacheOfAMiddleware_LosesOnlyItsExpiredEntries(bool isOutputCache)
+    {
+        Builder.Services.AddOutputCache().AddResponseCaching();
+        await StartGuardedAsync(app =>
+        {
+            _ = isOutputCache ? app.UseOutputCache() : app.UseResponseCaching();
+            app.MapGet("/page", (HttpResponse response) =>
+                {
+                    response.Headers.CacheControl = "public,max-age=1";
+                    return "page";
+                })
+                .CacheOutput(policy => policy.Expire(TimeSpan.FromSeconds(1)));
+        });
+        await StatusAsync("/page");
+
+        Assert.False(Caches.Compact(share: 1));
+        await UntilAsync(Caches.DropExpired);
+    }
+
+    [Fact]
+    public async Task CacheThatIsTooLargeToList_IsNotCompacted()
+    {
+        Builder.Services.AddMemoryCache();
+        await StartGuardedAsync();
+        IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
+        for (int key = 0; key < 1000; key++)
+            cache.Set(key, key);
+        Heap.Keep(LimitBytes - 20_000);
+        Assert.False(Caches.Compact(share: 1));
+
+        Heap.Drop(20_000);
+        Heap.CollectByItself(isFull: true);
+
+        Assert.True(Caches.Compact(share: 1));
+    }
+
+    [Fact]
+    public async Task CacheThatCannotBeCreated_FailsNoCheck()
+    {
+        Builder.Services.AddSingleton<IMemoryCache>(_ => throw new InvalidOperationException());
+        await StartGuardedAsync();
+
+        Fill(percent: 91);
+
+        Assert.Equal(MemoryPressureLevel.High, Pressure.Level);
+    }
+
+    [Fact, LongTest, OwnProcess]
+    public async Task LimitOnTheServices_CompactsThePlainCache_InsteadOfRefusing()
+    {
+        Builder.Services.AddMemoryCache().AddSingleton(HostPlatform.Real);
+        await StartGuardedAsync(settings: "WatchesServices=true TraceLimit=50MB");
+        var cache = (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
+        for (int key = 0; key < 60; key++)
+            cache.Set(key, new byte[1_000_000]);
+        Root.Measure();
+
+        await UntilAsync(() => Pressure.Check() != MemoryPressureLevel.High);
+
+        Assert.InRange(cache.Count, 5, 45);
+    }
+
+    private sealed class Clock : ISystemClock
+    {
+        public DateTimeOffset UtcNow { get; set; } = DateTimeOffset.UnixEpoch;
+    }
+}

@@ -1,0 +1,191 @@
+using System.Runtime.CompilerServices;
+
+namespace MemTrace;
+
+/// <summary>Serves the endpoints that keep no memory during one <see cref="Shortage"/>. Thread-safe.</summary>
+/// <remarks>
+/// <para>
+/// It lends a request what its endpoint has allocated before, from one of the accounts of a <see cref="GrowthLedger"/>.
+/// A collection then shows whether those bytes were garbage. If not, the account pays for them, and a spent account lends nothing.
+/// </para>
+/// <para>
+/// So what it admits keeps at most a sixteenth of the limit, beside the last requests that were larger than expected.
+/// It lends nothing beyond the stop line of a limit, which also bounds memory that no collection shows.
+/// </para>
+/// </remarks>
+internal sealed class Reserve(Limit[] limits, Collector collector)
+{
+    // The stop line is so far on the way from the ceiling to the limit. In 128 MiB, that leaves the collector 12 MB.
+    private const double StopShare = 0.4;
+
+    // A server's buffers and state for one more request, at least.
+    private const long MinConcurrentBytes = 16_384;
+
+    // First requests come one at a time, unless one takes long. Then the account covers only a few.
+    private const int FirstRequestMilliseconds = 1000;
+    private const int AccountToFirstRequestRatio = 8;
+
+    // Its full collections take at most a fifth of the time.
+    private const int PauseToWorkRatio = 4;
+
+    private readonly Lock _lock = new();
+    private readonly ConditionalWeakTable<EndpointUsage, Borrower> _borrowers = [];
+    private readonly IHeap _heap = collector.Heap;
+    private readonly GrowthLedger _ledger = new(
+        limits.Where(limit => limit.IsEnforced).Min(limit => limit.Read().LimitBytes),
+        ReadLiveBytes(collector.Heap)
+    );
+
+    // The last collection that was judged, what the process had allocated by then, and the growth that it has left open.
+    private long _collection = collector.Heap.Collections;
+    private long _allocatedBytes = collector.Heap.AllocatedBytes;
+    private long _unpaidBytes;
+
+    private long _nextFullCollectionAt = long.MinValue;
+    private long _nextFirstRequestAt = long.MinValue;
+
+    public bool IsTrusted(EndpointUsage endpoint) =>
+        _borrowers.TryGetValue(endpoint, out Borrower? borrower) && borrower.IsTrusted;
+
+    /// <param name="endpoint">What the request calls.</param>
+    /// <param name="inputBytes">The size of its body.</param>
+    /// <returns>Null if it must be refused.</returns>
+    public Loan? TryLend(EndpointUsage endpoint, long inputBytes)
+    {
+        try
+        {
+            lock (_lock)
+                return TryLend(_borrowers.GetOrCreateValue(endpoint), endpoint, inputBytes);
+        }
+        catch (OutOfMemoryException)
+        {
+            return null;
+        }
+    }
+
+    public void TakeBack(Loan loan, RequestCost cost)
+    {
+        using (_lock.EnterUninterrupted())
+        {
+            loan.Borrower.RunningRequests--;
+            loan.Account.LentBytes -= loan.Bytes;
+            if (loan.Account == _ledger.First)
+                _nextFirstRequestAt = long.MinValue;
+
+            // A collection from before its end cannot clear it.
+            _collection = _heap.Collections;
+            _ledger.NoteRequest(loan, cost, collector.Clock());
+        }
+    }
+
+    private static long ReadLiveBytes(IHeap heap) => heap.Read().LeftBytes - heap.DescriptionBytes;
+
+    private Loan? TryLend(Borrower borrower, EndpointUsage endpoint, long inputBytes)
+    {
+        JudgeNewCollection();
+        Loan? loan = Offer(borrower, endpoint, inputBytes);
+        if (loan is not null && (IsCollectionDue(borrower) || !IsCovered(loan)))
+        {
+            // That may change the endpoint's standing.
+            Collect();
+            loan = Offer(borrower, endpoint, inputBytes) is { } second && IsCovered(second) ? second : null;
+        }
+
+        if (loan is null)
+            return null;
+
+        borrower.RunningRequests++;
+        loan.Account.LentBytes += loan.Bytes;
+        if (loan.Account == _ledger.First)
+            _nextFirstRequestAt = collector.Clock() + FirstRequestMilliseconds;
+        return loan;
+    }
+
+    // Null if no collection could get the request admitted.
+    private Loan? Offer(Borrower borrower, EndpointUsage endpoint, long inputBytes)
+    {
+        (Account account, long bytes) = ChooseAccount(borrower, endpoint);
+        bytes = Math.Max(bytes, inputBytes);
+        long now = collector.Clock();
+        bool hasItsTurn =
+            now >= borrower.ResumesAt
+            && (borrower.IsTrusted || borrower.RunningRequests == 0)
+            && (account != _ledger.First || now >= _nextFirstRequestAt);
+        return hasItsTurn && account.MayCover(bytes)
+            ? new Loan(this, borrower, account, bytes, _ledger.Unexplained.KeptBytes)
+            : null;
+    }
+
+    private (Account Account, long Bytes) ChooseAccount(Borrower borrower, EndpointUsage endpoint)
+    {
+        long expected = endpoint.ExpectedBytes;
+
+        // A first request also sets up what later ones use, so it can be far larger than they are.
+        bool needsSecondTry = borrower.Requests == 1 && borrower.Payer == _ledger.First && !_ledger.Trial.MayCover(expected);
+        if (!endpoint.IsKnown || needsSecondTry)
+            return (_ledger.First, _ledger.First.CapacityBytes / AccountToFirstRequestRatio);
+        if (!borrower.IsTrusted)
+            return (_ledger.Trial, expected);
+
+        long concurrent = borrower.RunningRequests == 0 ? 0 : Math.Max(endpoint.PeakBytes, MinConcurrentBytes);
+        return (_ledger.Trusted, Math.Max(expected, concurrent));
+    }
+
+    private bool IsCollectionDue(Borrower borrower) =>
+        borrower.AwaitsTrust || _heap.AllocatedBytes - _allocatedBytes > _ledger.Trusted.CapacityBytes;
+
+    private bool IsCovered(Loan loan)
+    {
+        // The tables of a reading are no growth. They are judged when it has ended.
+        long unpaid = _heap.IsBeingRead ? 0 : _unpaidBytes;
+        return _ledger.Covers(loan) && unpaid < _ledger.Unexplained.LeftBytes && IsBelowStopLines(loan);
+    }
+
+    private bool IsBelowStopLines(Loan loan)
+    {
+        long bytes = loan.Bytes + _ledger.LentBytes;
+        foreach (Limit limit in limits)
+        {
+            if (limit.IsShort && limit.Read() is var usage && bytes > StopLineOf(usage) - usage.UsedBytes)
+                return false;
+        }
+
+        return true;
+    }
+
+    private static long StopLineOf(Usage usage) =>
+        usage.CeilingBytes + (long)(StopShare * (usage.LimitBytes - usage.CeilingBytes));
+
+    // A young collection is cheap, and enough to show that nothing has grown. Only a full one shows that something has.
+    private void Collect()
+    {
+        bool hasGarbage = _heap.AllocatedBytes - _allocatedBytes > _ledger.StepBytes;
+        if (hasGarbage && collector.TryCollect(CollectionKind.Generation1))
+            JudgeNewCollection();
+
+        long startedAt = collector.Clock();
+        bool isOpen = _unpaidBytes > 0 || _ledger.Unexplained.LeftBytes <= 0;
+        if (!isOpen || startedAt < _nextFullCollectionAt || _heap.IsBeingRead)
+            return;
+
+        bool hasCollected = collector.TryCollect(CollectionKind.Blocking);
+        long now = collector.Clock();
+        _nextFullCollectionAt = now + PauseToWorkRatio * (now - startedAt);
+        JudgeNewCollection();
+        if (hasCollected && _unpaidBytes > 0)
+        {
+            _ledger.Charge(ReadLiveBytes(_heap), now);
+            _unpaidBytes = 0;
+        }
+    }
+
+    private void JudgeNewCollection()
+    {
+        if (_heap.Collections == _collection)
+            return;
+
+        (_collection, _allocatedBytes) = (_heap.Collections, _heap.AllocatedBytes);
+        long live = ReadLiveBytes(_heap);
+        _unpaidBytes = _ledger.TryClear(live) ? 0 : _ledger.UnpaidBytes(live);
+    }
+}
