@@ -125,6 +125,34 @@ public sealed partial class DumpTests
         Assert.DoesNotContain(Secret, JsonHeapReport.Render(report) + new HtmlHeapReport(report).Render());
     }
 
+    [Fact]
+    public async Task HeadlineOfAHost_NamesItsTrace_AndTheHtmlHasTheProcessAndTheTime()
+    {
+        // A test of the hosting package ties these names to its classes.
+        const string Host = """
+            var (root, reader) = (new MemTrace.Hosting.RootTrace(), new MemTrace.Hosting.HolderReader());
+            root.Trace.Add(2_000_000);
+            MemTrace.MemoryTrace.Default.Add(1_000_000);
+            Console.WriteLine("ready");
+            Console.ReadLine();
+            GC.KeepAlive((root, reader));
+
+            namespace MemTrace.Hosting
+            {
+                class RootTrace { public MemoryTrace Trace { get; } = new("app"); }
+                class HolderReader { public MemoryTrace _own = new("holders"); }
+            }
+            """;
+        using var program = new TestProgram(Host);
+        var (process, _) = await program.StartAsync();
+
+        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        var report = Measurement.WithoutSource(snapshot, s_silent);
+
+        Assert.Equal("live, of which MemoryTrace.Default has 1.0, and the host's trace has 2.0", report.TraceSummary);
+        Assert.Matches($@"Process {process.Id} \(\S+\), \d{{4}}-\d\d-\d\d [\d:]+ UTC\.", new HtmlHeapReport(report).Render());
+    }
+
     [Theory]
     [InlineData("0")]
     [InlineData("1")]

@@ -72,6 +72,6 @@ internal static class Measurement
         var content = DumpContent.Read(snapshot.Dump, assemblies, isCounter, terminal);
         snapshot.Dispose();
         terminal.ShowProgress("Finding the holders of the objects");
-        return content with { ProcessBytes = snapshot.ProcessBytes };
+        return content with { ProcessBytes = snapshot.ProcessBytes, Origin = snapshot.Origin };
     }
 }

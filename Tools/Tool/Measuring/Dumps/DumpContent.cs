@@ -34,6 +34,9 @@ internal sealed record DumpContent(HeapGraph Graph)
     /// <summary>The resident size of the process. Null for a given dump.</summary>
     public long? ProcessBytes { get; init; }
 
+    /// <summary>Which process or file it is from, and when.</summary>
+    public SnapshotOrigin? Origin { get; init; }
+
     /// <param name="dump">The dump.</param>
     /// <param name="ownAssemblies">The names of the program's assemblies.</param>
     /// <param name="isCounter">Whether a field has <c>[CountsMemory]</c>.</param>

@@ -8,11 +8,25 @@ internal sealed class TraceTotals(ClrRuntime runtime)
     private static readonly string s_traceType = typeof(MemoryTrace).FullName!;
 
     private readonly List<ClrObject> _nodes = [];
+    private readonly HashSet<ulong> _hostRoots = [];
+
+    // A host reads its holders on a trace of its own, which is no trace of the program.
+    private readonly HashSet<ulong> _privateRoots = [];
 
     public void AddObject(ulong address, TypeLayout layout)
     {
         if (layout.Type.Name == s_traceType)
             _nodes.Add(runtime.Heap.GetObject(address, layout.Source));
+        else if (layout.Type.Name == "MemTrace.Hosting.RootTrace")
+            AddField(_hostRoots, "<Trace>k__BackingField");
+        else if (layout.Type.Name == "MemTrace.Hosting.HolderReader")
+            AddField(_privateRoots, "_own");
+
+        void AddField(HashSet<ulong> roots, string name)
+        {
+            if (runtime.Heap.GetObject(address, layout.Source).TryReadObjectField(name, out var root))
+                roots.Add(root.Address);
+        }
     }
 
     /// <summary>The default trace comes first, and then the largest.</summary>
@@ -20,7 +34,8 @@ internal sealed class TraceTotals(ClrRuntime runtime)
         [
             .. from node in _nodes
             group node by RootOf(node) into tree
-            let total = new TraceTotal(IsDefault(tree.Key), Sum(tree))
+            where !_privateRoots.Contains(tree.Key.Address)
+            let total = new TraceTotal(IsDefault(tree.Key), Sum(tree), _hostRoots.Contains(tree.Key.Address))
             orderby total.IsDefault descending, total.Bytes descending
             select total,
         ];
@@ -80,4 +95,11 @@ internal sealed class TraceTotals(ClrRuntime runtime)
 /// <summary>It has no name, because that is the content of an object.</summary>
 /// <param name="IsDefault">It is <see cref="MemoryTrace.Default"/>.</param>
 /// <param name="Bytes">Null if the program has a version of the package that the tool cannot read.</param>
-internal sealed record TraceTotal(bool IsDefault, long? Bytes);
+/// <param name="IsOfHost">It is the root that <c>AddMemTrace</c> has added.</param>
+internal sealed record TraceTotal(bool IsDefault, long? Bytes, bool IsOfHost = false)
+{
+    public string Description =>
+        IsDefault ? "MemoryTrace.Default"
+        : IsOfHost ? "the host's trace"
+        : "a root trace";
+}

@@ -3,6 +3,7 @@ using MemTrace.Tool.Map;
 using MemTrace.Tool.Measuring.Claims;
 using MemTrace.Tool.Measuring.Dumps;
 using MemTrace.Tool.Measuring.Graph;
+using MemTrace.Tool.Measuring.Snapshots;
 using MemTrace.Tool.Measuring.Source;
 using MemTrace.Tool.Reports;
 
@@ -24,6 +25,9 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
 
     /// <inheritdoc cref="DumpContent.ProcessBytes"/>
     public long? ProcessBytes { get; init; }
+
+    /// <inheritdoc cref="DumpContent.Origin"/>
+    public SnapshotOrigin? Origin { get; init; }
 
     /// <summary>Of the live heap since an earlier report. Null without one.</summary>
     public long? Growth { get; init; }
@@ -81,9 +85,7 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
             _ => "live, of which "
                 + string.Join(
                     ", and ",
-                    Traces.Select(trace =>
-                        $"{(trace.IsDefault ? "MemoryTrace.Default" : "a root trace")} has {AmountOf(trace)}"
-                    )
+                    Traces.Select(trace => $"{trace.Description} has {AmountOf(trace)}")
                 ),
         };
 

@@ -42,6 +42,7 @@ internal static class HeapReportBuilder
             SmallWarnings = [.. SmallWarnings(claims, holderAt, map, limit: live * WarningShare)],
             Doubt = DoubtAbout(content),
             ProcessBytes = content.ProcessBytes,
+            Origin = content.Origin,
             Assemblies = content.Assemblies,
             Remarks = [.. HeapRemarks.About(content)],
             WrongCounters = [.. WrongCounter.Among(claims, holderAt)],

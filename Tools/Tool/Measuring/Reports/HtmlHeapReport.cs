@@ -16,7 +16,7 @@ internal sealed class HtmlHeapReport(HeapReport report)
         Html section = $"""
             <section class="heap">
               <h2>{Megabytes.Of(report.LiveBytes)} MB {report.TraceSummary}</h2>
-              <p>{string.Join(" ", report.Totals)}</p>
+              <p>{string.Join(" ", report.Origin is { } origin ? report.Totals.Prepend(origin.Text) : report.Totals)}</p>
               {report.WrongCounters.Select(counter => Html.Of($"""<p class="note fault">{counter.Text}</p>"""))}
               {report.Remarks.Select(remark => Html.Of($"""<p class="note">{remark}</p>"""))}
               {(report.Doubt is { } doubt ? Html.Of($"""<p class="note">{doubt}</p>""") : null)}

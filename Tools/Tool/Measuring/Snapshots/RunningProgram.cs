@@ -21,6 +21,8 @@ internal sealed record RunningProgram(
     string? RuntimeFolder
 )
 {
+    public string Name { get; private init; } = "";
+
     /// <exception cref="BadInputException">There is no such program.</exception>
     public static async Task<RunningProgram> WithIdAsync(int id)
     {
@@ -46,7 +48,10 @@ internal sealed record RunningProgram(
                 process.WorkingSet64,
                 process.PrivateMemorySize64,
                 IPlatform.Current.KnowsUsers ? folder : null
-            );
+            )
+            {
+                Name = process.ProcessName,
+            };
         }
         catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or IOException)
         {

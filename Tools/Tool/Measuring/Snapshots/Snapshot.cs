@@ -16,12 +16,14 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     /// <summary>The resident size before the dump, which reads pages in. Null for a given file.</summary>
     public long? ProcessBytes { get; private init; }
 
+    public SnapshotOrigin? Origin { get; private init; }
+
     /// <exception cref="BadInputException">The file cannot be measured.</exception>
     public static Snapshot OfFile(string path)
     {
         var dump = new Dump(path, $"'{path}'");
         if (dump.HasStableHeap)
-            return new(dump, removal: null);
+            return new(dump, removal: null) { Origin = new($"The dump {Path.GetFileName(path)}", File.GetLastWriteTimeUtc(path)) };
         dump.Dispose();
         throw dump.Refusal("was taken during a garbage collection. Take another one.");
     }
@@ -47,7 +49,7 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
             // Unix can read an open file after its deletion. Not even a crash of the tool then leaves the dump behind.
             if (platform.DeletesOpenFiles)
                 removal.Dispose();
-            return new(dump, removal) { ProcessBytes = program.ResidentBytes };
+            return new(dump, removal) { ProcessBytes = program.ResidentBytes, Origin = new($"Process {program.Id} ({program.Name})", DateTimeOffset.UtcNow) };
         }
         catch
         {
