@@ -67,7 +67,7 @@ public sealed class BrowserTests : HostTest
         cache.Dispose();
         odd.Subtract(2048);
         Root.Remove(odd.Name);
-        await ShowsAsync(page, "#error:not([hidden])", $"has no child '{odd.Name}'");
+        await ShowsAsync(page, "#gone", odd.Name);
     }
 
     [Theory, OwnProcess]

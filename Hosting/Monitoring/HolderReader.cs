@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Options;
@@ -7,7 +6,12 @@ namespace MemTrace.Hosting;
 
 /// <summary>Reads the holders for the page and the log, also if the root watches no services. Thread-safe.</summary>
 /// <remarks>It then reads only on request, and on a trace of its own, which keeps the bytes out of all totals and limits.</remarks>
-internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, IOptions<MemTraceOptions> options)
+internal sealed class HolderReader(
+    MemoryTrace root,
+    IServiceProvider services,
+    IOptions<MemTraceOptions> options,
+    HostPlatform platform
+)
 {
     // Readings for the page take at most a tenth of the time.
     private const int PauseToWorkRatio = 9;
@@ -23,9 +27,18 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
     private long _readAt;
     private TimeSpan _pause;
 
+    // What the last collection that a reading has met had left. It tells collections apart.
+    private long _pairedLiveBytes;
+
     /// <summary>The root's last reading, or else a recent one of its own. It reads nothing.</summary>
-    public HolderReading? Recent =>
-        LastOf(root) ?? (Stopwatch.GetElapsedTime(Volatile.Read(ref _readAt)) < s_maxAge ? _last : null);
+    public HolderReading? Recent => LastOf(root) ?? RecentOwn;
+
+    private HolderReading? RecentOwn => Time.GetElapsedTime(Volatile.Read(ref _readAt)) < s_maxAge ? _last : null;
+
+    // Half of the room may be more than the collector can spare. The page would try each second, and fail other threads' allocations.
+    private bool HasRoomToRead => ProcessRoom.ReadBytes(platform.Heap) >= platform.Heap.WorkingBytes * 3 / 4;
+
+    private TimeProvider Time => platform.Time;
 
     /// <summary>The root's last reading, or else one of its own, which it repeats if that is due. Null under Native AOT.</summary>
     public HolderReading? ReadForPage()
@@ -37,7 +50,7 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
         {
             try
             {
-                if (Stopwatch.GetElapsedTime(_readAt) >= _pause)
+                if (Time.GetElapsedTime(_readAt) >= _pause && HasRoomToRead)
                     ReadOwn();
             }
             finally
@@ -73,7 +86,7 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
     )]
     private HolderReading? ReadOwn()
     {
-        long startedAt = Stopwatch.GetTimestamp();
+        long startedAt = Time.GetTimestamp();
         HolderReading? reading;
         using (_own.WatchAll(services))
         {
@@ -81,11 +94,26 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
             reading = LastOf(_own);
         }
 
-        _last = reading?.OrRowsOf(_last);
-        TimeSpan pause = PauseToWorkRatio * Stopwatch.GetElapsedTime(startedAt);
+        _last = reading is null ? null : (reading with { LiveHeap = Pair(reading.LiveHeap) }).OrRowsOf(_last);
+        TimeSpan pause = PauseToWorkRatio * Time.GetElapsedTime(startedAt);
         _pause = pause > s_minPause ? pause : s_minPause;
-        Volatile.Write(ref _readAt, Stopwatch.GetTimestamp());
+        Volatile.Write(ref _readAt, Time.GetTimestamp());
         return reading;
+    }
+
+    // Each of these readings is the first of its roots. So it takes what the holders have lost since the collection for outside bytes.
+    private LiveHeapRow? Pair(LiveHeapRow? found)
+    {
+        if (found is null || found.Bytes == _pairedLiveBytes)
+            return _last?.LiveHeap;
+
+        _pairedLiveBytes = found.Bytes;
+        if (RecentOwn is { IsIncomplete: false } before)
+            return found with
+            {
+                OutsideBytes = Math.Clamp(found.Bytes - before.Recount.HeldBytes, 0, found.OutsideBytes),
+            };
+        return found.IsNoticeable ? null : found;
     }
 }
 
@@ -94,6 +122,9 @@ internal sealed class HolderReader(MemoryTrace root, IServiceProvider services, 
 /// <param name="IsInTotal">Whether its bytes are in the host's total.</param>
 internal sealed record HolderReading(MemoryRecount Recount, string? Failure, bool IsInTotal)
 {
+    /// <summary>Null unless readings around a full collection tell what was outside the roots.</summary>
+    public LiveHeapRow? LiveHeap { get; init; } = LiveHeapRow.Of(Recount);
+
     public bool IsIncomplete => Failure is not null || Recount.IsIncomplete;
 
     /// <summary>A reading that has given up has no rows. For the page, those of an earlier one say more.</summary>

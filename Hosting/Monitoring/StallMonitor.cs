@@ -6,6 +6,7 @@ namespace MemTrace.Hosting;
 internal sealed class StallMonitor(MemoryTrace root, IOptions<MemTraceOptions> options, GuardedLogger logger)
 {
     private const int MaxLoggedAtOnce = 10;
+    private const int MaxShown = 10;
 
     private readonly HashSet<MemoryTrace> _logged = [];
 
@@ -22,6 +23,9 @@ internal sealed class StallMonitor(MemoryTrace root, IOptions<MemTraceOptions> o
         IEnumerable<Stall> failures = limits.Where(limit => limit.FailedRequests > 0).Select(Stall.OfFailures);
         return [.. waits.UnionBy(failures, stall => stall.Node).OrderByDescending(stall => stall.Age)];
     }
+
+    /// <summary>Those that the page shows. Thread-safe.</summary>
+    public Stall[] FindLongest() => [.. Find().Take(MaxShown)];
 
     /// <summary>Logs each limit that starts to stall, and the end of all stalls. Not thread-safe.</summary>
     public void LogChanges()

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting;
 
@@ -9,16 +10,22 @@ internal sealed class JsonEndpoint(
     MemoryHistory history,
     HolderReader reader,
     ProcessProbe process,
+    IOptions<MemTraceOptions> options,
     MemoryCacheRegistration? memoryCache = null
 )
 {
-    private const int MaxStalls = 10;
-
-    public Task HandleAsync(HttpContext context)
+    public async Task HandleAsync(HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
         context.Response.Headers.XContentTypeOptions = "nosniff";
-        return Read(context.Request.Query["node"]).ExecuteAsync(context);
+        try
+        {
+            await Read(context.Request.Query["node"]).ExecuteAsync(context);
+        }
+        catch (OutOfMemoryException) when (!context.Response.HasStarted)
+        {
+            context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+        }
     }
 
     private IResult Read(IEnumerable<string?> path)
@@ -33,10 +40,10 @@ internal sealed class JsonEndpoint(
         }
 
         HolderReading? reading = reader.ReadForPage();
-        var summary = new TreeSummary(node);
+        Stall[] stalled = stalls.FindLongest();
+        var summary = new TreeSummary(node, [.. stalled.Select(stall => stall.Node)]);
         MemoryPressure pressure = monitor.Pressure;
         IReadOnlyList<MemoryHolder> holders = node.FindHolders();
-        Stall[] stalled = [.. stalls.Find().Take(MaxStalls)];
         (MemoryPressureLevel level, IReadOnlyList<MemoryMeasure> measures) = (pressure.Level, pressure.Measures);
         var report = new MemoryReport(
             root.Name,
@@ -57,10 +64,27 @@ internal sealed class JsonEndpoint(
             [.. stalled.Select(RowOf)],
             [.. node.FindCaches().Select(RowOf)],
             new EvictionTotals(pressure.Evictions, pressure.EvictedBytes),
-            ProcessShares.Of(process.Read(), reading?.Recount),
-            reading is null ? null : history.Summarize(reading)
+            ProcessShares.Of(process.Read(), reading),
+            reading is null ? null : history.Summarize(reading),
+            ReadRefusals(pressure.Admission),
+            node == root ? null : [.. history.Nodes.Follow(node), NodeSample.Now(node)]
         );
         return Results.Json(report, ReportJsonContext.Default.MemoryReport);
+    }
+
+    private RefusalRow? ReadRefusals(Admission admission)
+    {
+        if (admission.LastRefusal is not var (limit, age))
+            return null;
+
+        Usage usage = limit.Read();
+        bool isFull = limit.Marks.LevelOf(usage) == MemoryPressureLevel.High;
+        return new(
+            admission.Refusals,
+            new(limit.Kind, usage.KeptBytes, LimitOrNull(usage.LimitBytes)),
+            age.TotalSeconds,
+            IsCurrent: isFull || age < options.Value.StallAge
+        );
     }
 
     private static long? LimitOrNull(long bytes) => bytes == long.MaxValue ? null : bytes;

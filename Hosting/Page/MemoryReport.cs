@@ -24,8 +24,16 @@ internal sealed record MemoryReport(
     CacheRow[] Caches,
     EvictionTotals Evictions,
     ProcessShares Process,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RecountSummary? Recount
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RecountSummary? Recount,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RefusalRow? Refusals,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] NodeSample[]? NodeHistory
 );
+
+/// <param name="Count">All refusals of the host.</param>
+/// <param name="Limit">The limit that has refused last.</param>
+/// <param name="AgeSeconds">How long ago that was.</param>
+/// <param name="IsCurrent">Whether the next request may be refused too.</param>
+internal sealed record RefusalRow(long Count, MeasureRow Limit, double AgeSeconds, bool IsCurrent);
 
 internal sealed record MeasureRow(MemoryMeasureKind Kind, long UsedBytes, long? LimitBytes);
 
@@ -65,7 +73,8 @@ internal readonly record struct TreeNode(
     TreeNode[] Children,
     int OmittedChildren,
     long OmittedBytes,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsIncomplete
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsIncomplete,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsStalled
 );
 
 internal sealed record LargeNode(string[] Path, long OwnBytes);

@@ -15,12 +15,14 @@ internal sealed record ProcessShares(
 )
 {
     /// <remarks>The figures are of different moments. The heap's is the newest, so the others are cut to fit it.</remarks>
-    public static ProcessShares Of(ProcessFigures process, MemoryRecount? recount)
+    public static ProcessShares Of(ProcessFigures process, HolderReading? reading)
     {
-        long? held = recount is { Holders: [_, ..] } ? Math.Min(recount.HeldBytes, process.HeapBytes) : null;
+        long? held = reading?.Recount is { Holders: [_, ..] } recount
+            ? Math.Min(recount.HeldBytes, process.HeapBytes)
+            : null;
         long rest = process.HeapBytes - (held ?? 0);
         long? measured =
-            held is not null ? recount!.OutsideBytes
+            held is not null ? reading!.LiveHeap?.OutsideBytes
             : process.Collection > 0 ? process.LiveBytes
             : null;
         long? otherLive = measured > rest ? rest : measured;

@@ -10,7 +10,7 @@ internal sealed record RecountSummary(
     int OmittedCount,
     long OmittedBytes,
     DateTimeOffset? GrowthSince,
-    LiveHeap? LiveHeap,
+    LiveHeapRow? LiveHeap,
     double AgeSeconds,
     int SkippedObjects,
     string? IncompleteReason,
@@ -35,9 +35,7 @@ internal sealed record RecountSummary(
             recount.Holders.Count - rows.Length,
             recount.HeldBytes - rows.Sum(row => row.Bytes),
             oldest?.Time,
-            recount is { LiveHeapBytes: { } live, OutsideBytes: { } outside }
-                ? new(live, outside, UnseenHeapMonitor.IsNoticeable(outside, live))
-                : null,
+            reading.LiveHeap,
             Math.Max(0, (DateTimeOffset.UtcNow - recount.ReadAt).TotalSeconds),
             recount.SkippedObjects,
             reading.Failure,
@@ -60,5 +58,3 @@ internal sealed record HolderRow(
     long GrowthBytes,
     IReadOnlyList<RecountedType> Types
 );
-
-internal sealed record LiveHeap(long Bytes, long OutsideBytes, bool IsNoticeable);

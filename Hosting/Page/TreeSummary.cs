@@ -1,6 +1,6 @@
 namespace MemTrace.Hosting;
 
-/// <summary>Reads a tree of any size in one pass, and keeps only its largest nodes. No cache waits for it.</summary>
+/// <summary>Reads a tree of any size in one pass, and keeps only its largest nodes, and those that lead to a stall. No cache waits for it.</summary>
 internal sealed class TreeSummary
 {
     private const int Levels = 2;
@@ -8,8 +8,18 @@ internal sealed class TreeSummary
 
     private readonly PriorityQueue<MemoryTrace, long> _largest = new();
 
-    public TreeSummary(MemoryTrace node)
+    private readonly MemoryTrace[] _stalled;
+    private readonly HashSet<MemoryTrace> _leadingToStalls = [];
+
+    public TreeSummary(MemoryTrace node, MemoryTrace[] stalled)
     {
+        _stalled = stalled;
+        foreach (MemoryTrace one in stalled)
+        {
+            for (MemoryTrace? step = one; step is not null; step = step.Parent)
+                _leadingToStalls.Add(step);
+        }
+
         Tree = Read(node, Levels);
         Largest = [.. LargestFirst(_largest).Select(item => new LargeNode(item.Element.PathFromRoot(), item.Bytes))];
     }
@@ -26,6 +36,7 @@ internal sealed class TreeSummary
 
         IReadOnlyList<MemoryTrace> children = node.GetChildren();
         PriorityQueue<TreeNode, long>? kept = null;
+        TreeNode[] shown = [];
         Int128 bytesBelow = 0;
         bool isIncomplete = own.IsIncomplete;
         foreach (MemoryTrace child in children)
@@ -33,11 +44,14 @@ internal sealed class TreeSummary
             TreeNode read = Read(child, levels - 1);
             bytesBelow += read.TotalBytes;
             isIncomplete |= read.IsIncomplete;
-            if (levels > 0)
+            if (_leadingToStalls.Contains(child))
+                shown = [.. shown, read];
+            else if (levels > 0)
                 KeepIfLarge(kept ??= new(), read, read.TotalBytes);
         }
 
-        TreeNode[] shown = kept is null ? [] : [.. LargestFirst(kept).Select(item => item.Element)];
+        if (kept is not null)
+            shown = [.. shown, .. LargestFirst(kept).Select(item => item.Element)];
         return new TreeNode(
             node.Name,
             long.CreateSaturating(bytesBelow + own.TotalBytes),
@@ -46,7 +60,8 @@ internal sealed class TreeSummary
             shown,
             children.Count - shown.Length,
             long.CreateSaturating(shown.Aggregate(bytesBelow, (rest, child) => rest - child.TotalBytes)),
-            isIncomplete
+            isIncomplete,
+            IsStalled: _stalled.Contains(node)
         );
     }
 

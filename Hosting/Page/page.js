@@ -8,7 +8,7 @@
  * @typedef {{ items: { name: string, totalBytes: number }[], otherBytes: number }} NodeSizes
  * @typedef {{ time: string, heapBytes: number, usedBytes: number, trace: Statistics, nodes: NodeSizes }} Sample
  * @typedef {{ name: string, totalBytes: number, limitBytes: number | null, own: Statistics, children: TreeNode[],
- *   omittedChildren: number, omittedBytes: number, isIncomplete?: boolean }} TreeNode
+ *   omittedChildren: number, omittedBytes: number, isIncomplete?: boolean, isStalled?: boolean }} TreeNode
  * @typedef {{ filePath: string, lineNumber: number, bytes: number, ageSeconds: number }} Place
  * @typedef {Place & { copies: number, unreportedCopies: number, entries: number }} Site
  * @typedef {Place & { path: string[], nodes: number, count: number, collectedCount: number,
@@ -29,11 +29,14 @@
  *   lacksStaticFields: boolean }} Recount
  * @typedef {{ heldBytes: number | null, otherLiveBytes: number | null, garbageBytes: number, freeBytes: number,
  *   nativeBytes: number }} ProcessShares
+ * @typedef {{ count: number, limit: Measure, ageSeconds: number, isCurrent: boolean }} Refusals
+ * @typedef {{ time: string, totalBytes: number }} NodeSample
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
  *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
  *   waiting: HolderList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
- *   evictions: { count: number, bytes: number }, process: ProcessShares, recount?: Recount }} MemoryReport
+ *   evictions: { count: number, bytes: number }, process: ProcessShares, recount?: Recount,
+ *   refusals?: Refusals, nodeHistory?: NodeSample[] }} MemoryReport
  */
 
 /** @typedef {Node | string} Content */
@@ -69,6 +72,15 @@ const chartedNodes = new Map();
 /** @type {Record<string, string>} */
 const sources = { GarbageCollector: "Measured heap", Process: "Working set", Cgroup: "Container", Custom: "Measured usage" };
 
+/** @type {Record<string, string>} */
+const limitNames = { Trace: "trace", Heap: "managed heap", Process: "working set", Container: "container", Custom: "measured usage" };
+
+// Figures that are so many seconds overdue are marked as old.
+const oldSeconds = 5;
+
+/** The last report that was shown, when it is replaced, and why that has failed. Times are those of Date.now(). */
+const updates = { shownAt: 0, dueAt: 0, failure: "", holdersReadAt: 0 };
+
 /** @type {(id: string) => HTMLElement} */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
@@ -86,17 +98,61 @@ function element(tag, attributes, ...content) {
 }
 
 /** @type {(id: string, content: Content[]) => void} */
-function fill(id, content) {
-    const target = byId(id);
-    const focused = target.querySelector("a:focus")?.getAttribute("href");
-    target.replaceChildren(...content);
-    [...target.querySelectorAll("a")].find((a) => a.getAttribute("href") === focused)?.focus({ preventScroll: true });
+const fill = (id, content) => patchChildren(byId(id), [...element("div", {}, ...content).childNodes]);
+
+/**
+ * What a node stands for. A row or a figure is known by its name.
+ * @type {(node: Node) => string}
+ */
+function keyOf(node) {
+    const name = node instanceof Element ? node.querySelector(":scope > .row > :first-child, :scope > dt") : null;
+    return `${node.nodeName} ${name?.textContent ?? ""}`;
+}
+
+/**
+ * Changes only what differs, because a node loses its selection and its focus when it is replaced or moved.
+ * @type {(parent: Element, wanted: ChildNode[]) => void}
+ */
+function patchChildren(parent, wanted) {
+    const unused = [...parent.childNodes].map((node) => ({ node, key: keyOf(node) }));
+    const children = wanted.map((fresh) => {
+        const key = keyOf(fresh);
+        const at = unused.findIndex((old) => old.key === key);
+        return at < 0 ? fresh : patch(unused.splice(at, 1)[0].node, fresh);
+    });
+    for (const { node } of unused) node.remove();
+    const inUse = [getSelection()?.anchorNode ?? null, document.activeElement];
+    const fixed = children.find((child) => inUse.some((node) => child.contains(node)));
+    let next = parent.firstChild;
+    for (const child of children) {
+        // The nodes that stand before the fixed one are moved behind it instead.
+        if (child === next || child === fixed) next = child.nextSibling;
+        else parent.insertBefore(child, next);
+    }
+}
+
+/** @type {(old: ChildNode, fresh: ChildNode) => ChildNode} */
+function patch(old, fresh) {
+    if (old instanceof Element && fresh instanceof Element) {
+        for (const name of old.getAttributeNames()) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+        for (const { name, value } of fresh.attributes) {
+            // The page's policy allows a style only as a property.
+            if (name === "style") /** @type {HTMLElement} */ (old).style.cssText = value;
+            else if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+        }
+        patchChildren(old, [...fresh.childNodes]);
+    } else if (old.nodeValue !== fresh.nodeValue) {
+        old.nodeValue = fresh.nodeValue;
+    }
+    return old;
 }
 
 /** @type {(bytes: number) => string} */
 function size(bytes) {
-    const power = Math.floor(Math.log10(Math.max(bytes, 1)) / 3);
-    return power ? `${(bytes / 1000 ** power).toFixed(1)} ${"KMGTPE"[power - 1]}B` : `${Math.round(bytes)} B`;
+    if (Math.round(bytes) < 1000) return `${Math.round(bytes)} B`;
+    let power = 1;
+    while (Math.round((10 * bytes) / 1000 ** power) >= 10_000) power++;
+    return `${(bytes / 1000 ** power).toFixed(1)} ${"KMGTPE"[power - 1]}B`;
 }
 
 /** @type {(seconds: number) => string} */
@@ -156,7 +212,7 @@ function legend(series, limit) {
 
 /**
  * Draws each area from zero. Later areas cover earlier ones.
- * @type {(samples: Sample[], areas: Series[], limit: number | null) => Element[]}
+ * @type {(samples: { time: string }[], areas: Series[], limit: number | null) => Element[]}
  */
 function chart(samples, areas, limit) {
     const times = samples.map((sample) => Date.parse(sample.time));
@@ -167,6 +223,8 @@ function chart(samples, areas, limit) {
     const top = 1.1 * Math.max(1, highest, shownLimit);
     const shapes = areas.map(({ style, bytes }) => {
         const points = bytes.map((value, at) => `${(times[at] - times[0]) / duration},${1 - value / top}`);
+        // A single sample fills the chart.
+        if (points.length === 1) points.push(`1,${1 - bytes[0] / top}`);
         return element("polygon", { class: style, points: `0,1 ${points.join(" ")} 1,1` });
     });
     const y = 1 - shownLimit / top;
@@ -183,7 +241,7 @@ function chart(samples, areas, limit) {
     ];
 }
 
-/** @type {(samples: Sample[], series: Series[], limit: number | null) => Element[]} */
+/** @type {(samples: { time: string }[], series: Series[], limit: number | null) => Element[]} */
 function stackedChart(samples, series, limit) {
     /** @type {Series[]} */
     const stack = [];
@@ -206,10 +264,10 @@ function assignStyles(names) {
 const styleOf = (name) => chartedNodes.get(name) ?? "other";
 
 /**
- * Charts the children with the highest peaks, so that one stays visible after it has been emptied.
- * @type {(report: MemoryReport) => void}
+ * Charts the selected node, or else the children with the highest peaks, so that one stays visible after it has been emptied.
+ * @type {(report: MemoryReport, path: string[]) => void}
  */
-function showNodes({ name: rootName, history, current, traceLimitBytes }) {
+function showNodes({ name: rootName, history, current, traceLimitBytes, tree, nodeHistory }, path) {
     const samples = [...history, current];
     const sizes = samples.flatMap(({ nodes }) => nodes.items).sort((a, b) => b.totalBytes - a.totalBytes);
     const names = [...new Set(sizes.map(({ name }) => name))].slice(0, nodeStyles.length);
@@ -223,7 +281,13 @@ function showNodes({ name: rootName, history, current, traceLimitBytes }) {
         nodes.items.reduce((sum, node) => sum + (chartedNodes.has(node.name) ? 0 : node.totalBytes), nodes.otherBytes),
     );
     if (rest.some(Boolean)) series.push({ name: names.length ? "other" : rootName, style: "other", bytes: rest });
-    fill("nodes", stackedChart(samples, series, traceLimitBytes));
+    if (nodeHistory) {
+        const selected = { name: tree.name, style: styleOf(path[0]), bytes: nodeHistory.map(({ totalBytes }) => totalBytes) };
+        fill("nodes", stackedChart(nodeHistory, [selected], tree.limitBytes));
+    } else {
+        fill("nodes", stackedChart(samples, series, traceLimitBytes));
+    }
+    fill("nodes-title", [nodeHistory ? `Trace of ${path.join(" › ")}` : "Trace by node"]);
 }
 
 /** @type {(report: MemoryReport, usedParts: string[]) => void} */
@@ -246,7 +310,7 @@ function showHeap({ history, current, source, limitBytes }, hasTrace) {
     if (measured) totals.unshift({ name: "usage", style: "usage", bytes: samples.map((sample) => sample.usedBytes) });
     const limit = measured ? limitBytes : null;
     const titles = hasTrace ? [", heap and trace", "Trace and managed heap"] : [" and heap", "Managed heap"];
-    byId("heap-title").textContent = measured ? measured + titles[0] : titles[1];
+    fill("heap-title", [measured ? measured + titles[0] : titles[1]]);
     fill("heap", [
         ...chart(samples, totals, limit),
         legend(totals, limit),
@@ -254,15 +318,21 @@ function showHeap({ history, current, source, limitBytes }, hasTrace) {
     ]);
 }
 
-/** @type {(process: ProcessShares) => void} */
-function showProcess({ heldBytes, otherLiveBytes, garbageBytes, freeBytes, nativeBytes }) {
+/**
+ * A reading can be much older than the totals beside it. Each figure that comes from it then says so.
+ * @type {(recount: Recount | undefined, note: string) => string}
+ */
+const withAge = (recount, note) => (recount && recount.ageSeconds >= oldSeconds ? `As of ${age(recount.ageSeconds)} ago` : note);
+
+/** @type {(process: ProcessShares, recount: Recount | undefined) => void} */
+function showProcess({ heldBytes, otherLiveBytes, garbageBytes, freeBytes, nativeBytes }, recount) {
     const liveName = heldBytes === null ? "Live heap" : "Rest of the live heap";
     const garbage =
         otherLiveBytes === null
             ? { name: "Rest of the heap", note: "Live objects or garbage, until a full collection tells" }
             : { name: "Garbage", note: "With what is new since the last reading" };
     const shares = [
-        { name: "Holders", style: "trace", bytes: heldBytes ?? 0, note: "The fields and services below" },
+        { name: "Holders", style: "trace", bytes: heldBytes ?? 0, note: withAge(recount, "The fields and services below") },
         { name: liveName, style: "live", bytes: otherLiveBytes ?? 0, note: "At the last full collection" },
         { ...garbage, style: "garbage", bytes: garbageBytes },
         { name: "Free", style: "free", bytes: freeBytes, note: "Kept by the collector for new objects" },
@@ -279,14 +349,15 @@ const figure = (name, value, note, style = "") =>
     element("div", {}, element("dt", {}, name), element("dd", { class: style }, value, small(note)));
 
 /** @type {(recount: Recount) => Element[]} */
-function recountFigures({ holders, heldBytes, liveHeap, isInTotal }) {
+function recountFigures(recount) {
+    const { holders, heldBytes, liveHeap, isInTotal } = recount;
     const [grown] = holders
         .filter(({ growthBytes }) => isWorthShowing(growthBytes, heldBytes + (liveHeap?.outsideBytes ?? 0)))
         .sort((a, b) => b.growthBytes - a.growthBytes);
     const growing = grown
         ? figure("Growing most", `+${size(grown.growthBytes)}`, grown.name)
         : figure("Growing most", "None", "each grew by under 1% of the heap");
-    if (!isInTotal) return [figure("Holders", size(heldBytes), "measured for this page"), growing];
+    if (!isInTotal) return [figure("Holders", size(heldBytes), withAge(recount, "measured for this page")), growing];
     return [
         growing,
         liveHeap
@@ -297,7 +368,7 @@ function recountFigures({ holders, heldBytes, liveHeap, isInTotal }) {
 
 /** @type {(report: MemoryReport, hasTrace: boolean, hasRequests: boolean) => void} */
 function showFigures(report, hasTrace, hasRequests) {
-    const { current, source, limitBytes, traceLimitBytes, level, isStalled, measures, evictions, caches } = report;
+    const { current, source, limitBytes, traceLimitBytes, level, isStalled, measures, evictions, caches, refusals } = report;
     const { trace, heapBytes, usedBytes } = current;
     /** @type {(limit: number | null) => string} */
     const of = (limit) => (limit === null ? "without a limit" : `of ${size(limit)}`);
@@ -317,11 +388,16 @@ function showFigures(report, hasTrace, hasRequests) {
             deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
             level,
         ),
+        refusals !== undefined &&
+            figure("Refused", refusals.count.toLocaleString("en"), `last ${age(refusals.ageSeconds)} ago`, refusals.isCurrent ? "High" : ""),
         hasRequests &&
             figure(
-                "Waiting requests",
+                "Waiting to reserve",
                 trace.waitingRequests.toLocaleString("en"),
-                `${trace.refusedRequests.toLocaleString("en")} refused, ${trace.canceledRequests.toLocaleString("en")} canceled`,
+                joinPresent(
+                    trace.refusedRequests && `${count(trace.refusedRequests, "reservation", "reservations")} refused`,
+                    trace.canceledRequests && `${trace.canceledRequests.toLocaleString("en")} canceled`,
+                ),
                 isStalled ? "High" : "",
             ),
         (evictions.count > 0 || caches.some((cache) => cache.isRegistered)) &&
@@ -331,6 +407,18 @@ function showFigures(report, hasTrace, hasRequests) {
     ];
     fill("figures", figures.filter((shown) => shown !== false));
     byId("stall").hidden = !isStalled;
+}
+
+/** @type {(refusals: Refusals | undefined) => void} */
+function showRefusals(refusals) {
+    byId("refusals").hidden = !refusals?.isCurrent;
+    if (!refusals) return;
+    const { kind, usedBytes, limitBytes } = refusals.limit;
+    const usage = size(usedBytes) + (limitBytes === null ? "" : ` of ${size(limitBytes)}`);
+    fill("refusals", [
+        `Requests are refused at the limit of the ${limitNames[kind]}, which has ${usage}. `,
+        `${count(refusals.count, "refusal", "refusals")} so far, the last ${age(refusals.ageSeconds)} ago.`,
+    ]);
 }
 
 /**
@@ -374,6 +462,7 @@ function treeItem(node, path, fullBytes, namedParts) {
         ),
         bar(node, path, fullBytes),
         small(own.map(({ name, bytes }) => `${name} ${size(bytes)}`).join(", ")),
+        node.isStalled ? element("div", { class: "High stalled" }, "Stalled: requests are held up by this limit") : "",
         node.isIncomplete ? element("div", { class: "High" }, "Incomplete: a gauge, watched field or root was not read in full") : "",
         element("ul", {}, ...children),
     );
@@ -517,7 +606,8 @@ function showRecount(recount) {
     const smallBytes = large.reduce((rest, { bytes }) => rest - bytes, heldBytes);
     if (smallCount) items.push(element("li", {}, row(count(smallCount, "smaller holder", "smaller holders"), size(smallBytes))));
     fill("holders", items);
-    fill("read-at", [`read ${age(Math.max(1, ageSeconds))} ago`]);
+    updates.holdersReadAt = Date.now() - 1000 * ageSeconds;
+    byId("holders").classList.toggle("old", ageSeconds >= oldSeconds);
     fill("incomplete", [`Incomplete. ${incompleteReason ?? "The walk has missed a part."}`]);
     byId("incomplete").hidden = !isIncomplete;
     fill("roots", describeRoots(recount));
@@ -526,7 +616,8 @@ function showRecount(recount) {
 
 /** @type {(report: MemoryReport, path: string[]) => void} */
 function show(report, path) {
-    document.title = byId("title").textContent = `Memory of ${report.name}`;
+    document.title = `Memory of ${report.name}`;
+    fill("title", [document.title]);
     const traces = [...report.history, report.current].map(({ trace }) => trace);
     const usedParts = parts.filter((part) => traces.some((trace) => bytesOf(trace, part) > 0));
     const hasRequests = traces.some(
@@ -534,13 +625,14 @@ function show(report, path) {
     );
     const hasTrace = traces.some((trace) => trace.totalBytes > 0 || trace.isIncomplete);
     showFigures(report, hasTrace, hasRequests);
-    showProcess(report.process);
+    showProcess(report.process, report.recount);
     if (report.recount) showRecount(report.recount);
     // A root without children would only repeat the total of the holders.
     const repeatsHolders = report.recount?.isInTotal && report.tree.children.length === 0;
     const hasTree = path.length > 0 || (hasTrace && !repeatsHolders);
     for (const id of ["tree", "nodes"]) byId(id).closest("section")?.toggleAttribute("hidden", !hasTree);
-    showNodes(report);
+    showNodes(report, path);
+    showRefusals(report.refusals);
     showParts(report, usedParts);
     showHeap(report, hasTrace);
     // The name of the only part would say the same at each node.
@@ -566,33 +658,66 @@ function show(report, path) {
     reveal("rented", lists.rented.length > 0 || usedParts.includes("rented"));
 }
 
-async function refresh() {
-    const { hash, pathname } = location;
-    const path = new URLSearchParams(hash.slice(1)).getAll("node");
-    const url = `${pathname.replace(/\/$/, "")}/json?${query(path)}`;
-    byId("json").setAttribute("href", url);
+/** Runs on the page's own clock, because a server that is stopped or suspended sends nothing. */
+function showAge() {
+    const { shownAt, dueAt, failure, holdersReadAt } = updates;
+    const now = Date.now();
+    const reason = failure || (isLive() ? "The server has not answered since." : "Live is off.");
+    fill("old", [shownAt ? `These figures are ${age(Math.max(1, (now - shownAt) / 1000))} old. ${reason}` : reason]);
+    byId("old").hidden = !failure && (!shownAt || now < dueAt + 1000 * oldSeconds);
+    fill("read-at", [`read ${age(Math.max(1, (now - holdersReadAt) / 1000))} ago`]);
+}
+
+const isLive = () => byId("live").matches(":checked");
+
+/** @type {(path: string[]) => string} */
+const urlOf = (path) => `${location.pathname.replace(/\/$/, "")}/json?${query(path)}`;
+
+/**
+ * The report of a node, or else that of its nearest ancestor that still exists.
+ * @type {(path: string[]) => Promise<{ report: MemoryReport, path: string[] }>}
+ */
+async function load(path) {
+    const response = await fetch(urlOf(path), { signal: AbortSignal.timeout(30_000) });
+    if (response.status === 404 && path.length) return load(path.slice(0, -1));
+    if (!response.ok) throw new Error(`HTTP ${response.status}. ${await response.text()}`);
+    return { report: await response.json(), path };
+}
+
+/** @type {(selected: string[], shown: string[]) => void} */
+function showPath(selected, shown) {
+    byId("json").setAttribute("href", urlOf(shown));
     fill(
         "path",
-        path.flatMap((_, at) => [link(path.slice(0, at), path[at - 1] ?? "All nodes"), " › "]),
+        shown.flatMap((_, at) => [link(shown.slice(0, at), shown[at - 1] ?? "All nodes"), " › "]),
     );
+    fill("gone", [`The node ${selected.join(" › ")} does not exist now.`]);
+    byId("gone").hidden = shown.length === selected.length;
+    reveal("gone", shown.length < selected.length);
+}
+
+/** @returns {Promise<number>} The milliseconds until the next one. A slow server is asked less often. */
+async function refresh() {
+    const { hash } = location;
+    const start = Date.now();
+    const selected = new URLSearchParams(hash.slice(1)).getAll("node");
+    const pause = () => Math.min(10_000, Math.max(1000, 20 * (Date.now() - start)));
     try {
-        const response = await fetch(url, { signal: AbortSignal.timeout(30_000) });
-        if (!response.ok) throw new Error(`HTTP ${response.status}. ${await response.text()}`);
-        const report = await response.json();
-        if (hash !== location.hash) return;
-        show(report, path);
-        byId("error").hidden = true;
+        const { report, path } = await load(selected);
+        if (hash === location.hash) {
+            show(report, path);
+            showPath(selected, path);
+            Object.assign(updates, { shownAt: Date.now(), dueAt: Date.now() + pause(), failure: "" });
+        }
     } catch (error) {
-        byId("error").textContent = `The figures could not be updated. ${error}`;
-        byId("error").hidden = false;
+        updates.failure = `The figures could not be updated. ${error}`;
     }
+    showAge();
+    return pause();
 }
 
 async function poll() {
-    const start = performance.now();
-    if (!document.hidden && byId("live").matches(":checked")) await refresh();
-    // A slow server is asked less often.
-    setTimeout(poll, Math.min(10_000, Math.max(1000, 20 * (performance.now() - start))));
+    setTimeout(poll, !document.hidden && isLive() ? await refresh() : 1000);
 }
 
 addEventListener("hashchange", async () => {
@@ -601,4 +726,7 @@ addEventListener("hashchange", async () => {
     byId("tree").scrollTop = 0;
     byId("path").scrollIntoView({ block: "nearest" });
 });
+// A phone stops the timers of a page in the background.
+document.addEventListener("visibilitychange", showAge);
+setInterval(showAge, 1000);
 poll();

@@ -12,7 +12,7 @@ internal static class ProcessRoom
     public static long ReadBytes(IHeap heap)
     {
         HeapFigures figures = heap.Read();
-        long inHeap = figures.LimitBytes - Math.Min(figures.Bytes, figures.LeftBytes);
+        long inHeap = figures.LimitBytes - Math.Min(figures.Bytes, figures.LeftBytes) - figures.FixedGapBytes;
         return Math.Max(0, Math.Min(inHeap, ReadInContainer()));
     }
 
