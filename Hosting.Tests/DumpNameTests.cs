@@ -10,6 +10,9 @@ public sealed class DumpNameTests
     public void FieldThatTheToolReadsInADump_HasATrace(string type, string field) =>
         Assert.Equal(
             typeof(MemoryTrace),
-            typeof(MemTraceOptions).Assembly.GetType(type)?.GetField(field, BindingFlags.Instance | BindingFlags.NonPublic)?.FieldType
+            typeof(MemTraceOptions)
+                .Assembly.GetType(type)
+                ?.GetField(field, BindingFlags.Instance | BindingFlags.NonPublic)
+                ?.FieldType
         );
 }

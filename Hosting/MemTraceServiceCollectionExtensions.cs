@@ -33,7 +33,11 @@ public static class MemTraceServiceCollectionExtensions
             services.AddSingleton<IValidateOptions<MemTraceOptions>, MemTraceOptionsValidator>();
             services.AddLogging().AddMetrics();
             services.TryAddSingleton(HostPlatform.Real);
-            services.AddSingleton(provider => new PlainCaches(services, provider, provider.GetRequiredService<HostPlatform>()));
+            services.AddSingleton(provider => new PlainCaches(
+                services,
+                provider,
+                provider.GetRequiredService<HostPlatform>()
+            ));
             services.AddSingleton<OutageMonitor>().AddSingleton<OutOfMemoryMonitor>();
             services.AddSingleton<HolderLog>().AddSingleton<FillingHeapMonitor>();
             services.AddSingleton<HostLimits>().AddSingleton<GuardedLogger>();

@@ -15,7 +15,10 @@ public sealed class FullHostTests : SimulatedHostTest
         Fill(percent: 91);
 
         for (int request = 0; request < 50; request++)
-            Assert.Equal((HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable), (await StatusAsync("/read"), await StatusAsync("/keep")));
+            Assert.Equal(
+                (HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable),
+                (await StatusAsync("/read"), await StatusAsync("/keep"))
+            );
 
         Assert.Equal(50, Pressure.Rejections);
     }
@@ -25,7 +28,9 @@ public sealed class FullHostTests : SimulatedHostTest
     [InlineData(100_000, HttpStatusCode.ServiceUnavailable)]
     public async Task BodyWithoutALength_IsServedWhole_IfItIsShort(int length, HttpStatusCode status)
     {
-        await StartGuardedAsync(app => app.MapPost("/echo", context => context.Request.Body.CopyToAsync(context.Response.Body)));
+        await StartGuardedAsync(app =>
+            app.MapPost("/echo", context => context.Request.Body.CopyToAsync(context.Response.Body))
+        );
         Fill(percent: 91);
         string text = new('x', length);
 
@@ -100,13 +105,21 @@ public sealed class FullHostTests : SimulatedHostTest
 
         Assert.Equal(["HeapFilling", "LargestHolders"], Tick());
         Assert.Equal(["HeapFilling", "LargestHolders"], Tick());
-        Assert.Contains("Outbox._unsent", App.Services.GetFakeLogCollector().LatestRecord.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "Outbox._unsent",
+            App.Services.GetFakeLogCollector().LatestRecord.Message,
+            StringComparison.Ordinal
+        );
 
         IEnumerable<string?> Tick()
         {
             App.Services.GetRequiredService<FillingHeapMonitor>().LogOnce();
             App.Services.GetRequiredService<HolderLog>().LogIfRequested();
-            return App.Services.GetFakeLogCollector().GetSnapshot().Where(line => line.Category == "MemTrace").Select(line => line.Id.Name);
+            return App
+                .Services.GetFakeLogCollector()
+                .GetSnapshot()
+                .Where(line => line.Category == "MemTrace")
+                .Select(line => line.Id.Name);
         }
     }
 

@@ -18,17 +18,14 @@ public abstract class SimulatedHostTest : HostTest
 
     /// <summary>Starts a guarded host with the page, <c>/read</c>, which only allocates, and <c>/keep</c>.</summary>
     protected Task StartGuardedAsync(Action<WebApplication>? map = null, string settings = "") =>
-        StartAsync(
-            $"CheckInterval=01:00:00 SampleInterval=01:00:00 {settings}",
-            app =>
-            {
-                app.UseMemTrace();
-                map?.Invoke(app);
-                app.MapMemTrace();
-                app.MapGet("/read", () => Allocate(Heap.AddGarbage, 10_000));
-                app.MapGet("/keep", () => Allocate(Heap.Keep, 40_000_000));
-            }
-        );
+        StartAsync($"CheckInterval=01:00:00 SampleInterval=01:00:00 {settings}", app =>
+        {
+            app.UseMemTrace();
+            map?.Invoke(app);
+            app.MapMemTrace();
+            app.MapGet("/read", () => Allocate(Heap.AddGarbage, 10_000));
+            app.MapGet("/keep", () => Allocate(Heap.Keep, 40_000_000));
+        });
 
     /// <summary>Brings the live heap to this share of its limit, and checks.</summary>
     protected void Fill(int percent)

@@ -114,7 +114,12 @@ public sealed class WebSocketTests : SimulatedHostTest
     {
         WebSocketReceiveResult message = await socket.ReceiveAsync(new ArraySegment<byte>(buffer), default);
         if (message.CloseStatus is null)
-            await socket.SendAsync(new ArraySegment<byte>(buffer, 0, message.Count), message.MessageType, true, default);
+            await socket.SendAsync(
+                new ArraySegment<byte>(buffer, 0, message.Count),
+                message.MessageType,
+                true,
+                default
+            );
         return message.CloseStatus is null;
     }
 

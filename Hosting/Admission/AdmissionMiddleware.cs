@@ -5,7 +5,12 @@ namespace MemTrace.Hosting;
 
 /// <summary>Refuses requests while a limit lacks room, but for those that the <see cref="Reserve"/> admits.</summary>
 /// <remarks>A size that a request declares can get only that request refused, since its sender may declare any.</remarks>
-internal sealed class AdmissionMiddleware(RequestDelegate next, Admission admission, ExemptEndpoints exempt, HostPlatform platform)
+internal sealed class AdmissionMiddleware(
+    RequestDelegate next,
+    Admission admission,
+    ExemptEndpoints exempt,
+    HostPlatform platform
+)
 {
     private const string RetryAfterSeconds = "1";
 
@@ -33,7 +38,9 @@ internal sealed class AdmissionMiddleware(RequestDelegate next, Admission admiss
             return Admit(new PacedContext(context, admission, platform.Time), inputBytes: null);
 
         long? inputBytes = RequestInput.BytesOf(context);
-        return inputBytes is null && admission.Shortage is not null ? AdmitAfterBodyAsync(context) : Admit(context, inputBytes);
+        return inputBytes is null && admission.Shortage is not null
+            ? AdmitAfterBodyAsync(context)
+            : Admit(context, inputBytes);
     }
 
     private async Task AdmitAfterBodyAsync(HttpContext context)

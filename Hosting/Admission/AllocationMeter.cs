@@ -22,8 +22,7 @@ internal sealed class AllocationMeter
     public static void NoteFailure() => s_current.Value?._hasFailed = true;
 
     /// <summary>Call it in the method that has started it. It allocates nothing.</summary>
-    public RequestCost Stop() =>
-        new(Volatile.Read(ref _bytes) + _heap.AllocatedByThread - t_switchedAt, _hasFailed);
+    public RequestCost Stop() => new(Volatile.Read(ref _bytes) + _heap.AllocatedByThread - t_switchedAt, _hasFailed);
 
     private static void Switch(AsyncLocalValueChangedArgs<AllocationMeter?> change)
     {

@@ -19,17 +19,41 @@ internal sealed class PacedContext(HttpContext inner, Admission admission, TimeP
 
     public override ConnectionInfo Connection => inner.Connection;
 
-    public override ClaimsPrincipal User { get => inner.User; set => inner.User = value; }
+    public override ClaimsPrincipal User
+    {
+        get => inner.User;
+        set => inner.User = value;
+    }
 
-    public override IDictionary<object, object?> Items { get => inner.Items; set => inner.Items = value; }
+    public override IDictionary<object, object?> Items
+    {
+        get => inner.Items;
+        set => inner.Items = value;
+    }
 
-    public override IServiceProvider RequestServices { get => inner.RequestServices; set => inner.RequestServices = value; }
+    public override IServiceProvider RequestServices
+    {
+        get => inner.RequestServices;
+        set => inner.RequestServices = value;
+    }
 
-    public override CancellationToken RequestAborted { get => inner.RequestAborted; set => inner.RequestAborted = value; }
+    public override CancellationToken RequestAborted
+    {
+        get => inner.RequestAborted;
+        set => inner.RequestAborted = value;
+    }
 
-    public override string TraceIdentifier { get => inner.TraceIdentifier; set => inner.TraceIdentifier = value; }
+    public override string TraceIdentifier
+    {
+        get => inner.TraceIdentifier;
+        set => inner.TraceIdentifier = value;
+    }
 
-    public override ISession Session { get => inner.Session; set => inner.Session = value; }
+    public override ISession Session
+    {
+        get => inner.Session;
+        set => inner.Session = value;
+    }
 
     public override void Abort() => inner.Abort();
 
@@ -43,6 +67,10 @@ internal sealed class PacedContext(HttpContext inner, Admission admission, TimeP
             AcceptWebSocketAsync(new WebSocketAcceptContext { SubProtocol = subProtocol });
 
         public override async Task<WebSocket> AcceptWebSocketAsync(WebSocketAcceptContext acceptContext) =>
-            new PacedWebSocket(await context.WebSockets.AcceptWebSocketAsync(acceptContext).ConfigureAwait(false), admission, time);
+            new PacedWebSocket(
+                await context.WebSockets.AcceptWebSocketAsync(acceptContext).ConfigureAwait(false),
+                admission,
+                time
+            );
     }
 }

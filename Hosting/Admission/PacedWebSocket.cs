@@ -24,35 +24,61 @@ internal sealed class PacedWebSocket(WebSocket inner, Admission admission, TimeP
 
     private bool MayRead => !_hasGivenUp && admission.HasKnownRoom;
 
-    public override async Task<WebSocketReceiveResult> ReceiveAsync(ArraySegment<byte> buffer, CancellationToken cancellationToken) =>
+    public override async Task<WebSocketReceiveResult> ReceiveAsync(
+        ArraySegment<byte> buffer,
+        CancellationToken cancellationToken
+    ) =>
         MayRead || await WaitForRoomAsync(cancellationToken).ConfigureAwait(false)
             ? await inner.ReceiveAsync(buffer, cancellationToken).ConfigureAwait(false)
             : new(count: 0, WebSocketMessageType.Close, endOfMessage: true, TryAgainLater, Reason);
 
-    public override ValueTask<ValueWebSocketReceiveResult> ReceiveAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
-        MayRead ? inner.ReceiveAsync(buffer, cancellationToken) : ReceiveLaterAsync(buffer, cancellationToken);
+    public override ValueTask<ValueWebSocketReceiveResult> ReceiveAsync(
+        Memory<byte> buffer,
+        CancellationToken cancellationToken
+    ) => MayRead ? inner.ReceiveAsync(buffer, cancellationToken) : ReceiveLaterAsync(buffer, cancellationToken);
 
-    public override Task SendAsync(ArraySegment<byte> buffer, WebSocketMessageType messageType, bool endOfMessage, CancellationToken cancellationToken) =>
-        inner.SendAsync(buffer, messageType, endOfMessage, cancellationToken);
+    public override Task SendAsync(
+        ArraySegment<byte> buffer,
+        WebSocketMessageType messageType,
+        bool endOfMessage,
+        CancellationToken cancellationToken
+    ) => inner.SendAsync(buffer, messageType, endOfMessage, cancellationToken);
 
-    public override ValueTask SendAsync(ReadOnlyMemory<byte> buffer, WebSocketMessageType messageType, bool endOfMessage, CancellationToken cancellationToken) =>
-        inner.SendAsync(buffer, messageType, endOfMessage, cancellationToken);
+    public override ValueTask SendAsync(
+        ReadOnlyMemory<byte> buffer,
+        WebSocketMessageType messageType,
+        bool endOfMessage,
+        CancellationToken cancellationToken
+    ) => inner.SendAsync(buffer, messageType, endOfMessage, cancellationToken);
 
-    public override ValueTask SendAsync(ReadOnlyMemory<byte> buffer, WebSocketMessageType messageType, WebSocketMessageFlags messageFlags, CancellationToken cancellationToken) =>
-        inner.SendAsync(buffer, messageType, messageFlags, cancellationToken);
+    public override ValueTask SendAsync(
+        ReadOnlyMemory<byte> buffer,
+        WebSocketMessageType messageType,
+        WebSocketMessageFlags messageFlags,
+        CancellationToken cancellationToken
+    ) => inner.SendAsync(buffer, messageType, messageFlags, cancellationToken);
 
-    public override Task CloseAsync(WebSocketCloseStatus closeStatus, string? statusDescription, CancellationToken cancellationToken) =>
-        inner.CloseAsync(closeStatus, statusDescription, cancellationToken);
+    public override Task CloseAsync(
+        WebSocketCloseStatus closeStatus,
+        string? statusDescription,
+        CancellationToken cancellationToken
+    ) => inner.CloseAsync(closeStatus, statusDescription, cancellationToken);
 
     // An application answers a close with this call, which throws if a close was already sent.
-    public override Task CloseOutputAsync(WebSocketCloseStatus closeStatus, string? statusDescription, CancellationToken cancellationToken) =>
-        _hasGivenUp ? Task.CompletedTask : inner.CloseOutputAsync(closeStatus, statusDescription, cancellationToken);
+    public override Task CloseOutputAsync(
+        WebSocketCloseStatus closeStatus,
+        string? statusDescription,
+        CancellationToken cancellationToken
+    ) => _hasGivenUp ? Task.CompletedTask : inner.CloseOutputAsync(closeStatus, statusDescription, cancellationToken);
 
     public override void Abort() => inner.Abort();
 
     public override void Dispose() => inner.Dispose();
 
-    private async ValueTask<ValueWebSocketReceiveResult> ReceiveLaterAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
+    private async ValueTask<ValueWebSocketReceiveResult> ReceiveLaterAsync(
+        Memory<byte> buffer,
+        CancellationToken cancellationToken
+    ) =>
         await WaitForRoomAsync(cancellationToken).ConfigureAwait(false)
             ? await inner.ReceiveAsync(buffer, cancellationToken).ConfigureAwait(false)
             : new(count: 0, WebSocketMessageType.Close, endOfMessage: true);

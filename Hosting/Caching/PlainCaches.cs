@@ -9,7 +9,8 @@ namespace MemTrace.Hosting;
 
 /// <summary>The <see cref="MemoryCache"/> objects of the .NET libraries in one host. Each drops expired entries only when it is used.</summary>
 /// <remarks>They are found when room first lacks, so a healthy host creates no service for this.</remarks>
-internal sealed class PlainCaches(IServiceCollection registrations, IServiceProvider services, HostPlatform platform) : IPlainCaches
+internal sealed class PlainCaches(IServiceCollection registrations, IServiceProvider services, HostPlatform platform)
+    : IPlainCaches
 {
     // Compact lists all entries, with 16 bytes for each, in an array that it doubles.
     private const int ScratchBytesPerSlot = 24;
@@ -59,7 +60,9 @@ internal sealed class PlainCaches(IServiceCollection registrations, IServiceProv
     private Found Find()
     {
         MemoryCache? own = Plain(Resolve<IMemoryCache>(static _ => true));
-        object? sessions = Resolve<IDistributedCache>(static service => service.ImplementationType == typeof(MemoryDistributedCache));
+        object? sessions = Resolve<IDistributedCache>(static service =>
+            service.ImplementationType == typeof(MemoryDistributedCache)
+        );
         HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
         foreach (object? root in (object?[])[own, sessions, .. _pipelines])
             Search(root, seen);
@@ -72,7 +75,9 @@ internal sealed class PlainCaches(IServiceCollection registrations, IServiceProv
     private T? Resolve<T>(Func<ServiceDescriptor, bool> fits)
         where T : class
     {
-        ServiceDescriptor? last = registrations.LastOrDefault(static one => one.ServiceType == typeof(T) && !one.IsKeyedService);
+        ServiceDescriptor? last = registrations.LastOrDefault(static one =>
+            one.ServiceType == typeof(T) && !one.IsKeyedService
+        );
         try
         {
             return last is { Lifetime: ServiceLifetime.Singleton } && fits(last) ? services.GetService<T>() : null;
@@ -86,7 +91,11 @@ internal sealed class PlainCaches(IServiceCollection registrations, IServiceProv
 
     private static void Search(object? value, HashSet<object> seen)
     {
-        if ((value is Delegate call ? call.Target : value) is not { } holder || !seen.Add(holder) || holder is MemoryCache)
+        if (
+            (value is Delegate call ? call.Target : value) is not { } holder
+            || !seen.Add(holder)
+            || holder is MemoryCache
+        )
             return;
 
         foreach (FieldInfo field in HeapLayout.FieldsOf(holder.GetType()).Where(MayLeadToACache))
@@ -98,7 +107,11 @@ internal sealed class PlainCaches(IServiceCollection registrations, IServiceProv
         field.FieldType == typeof(RequestDelegate)
         || (
             field.DeclaringType!.Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) == true
-            && field.FieldType.Name is nameof(MemoryCache) or nameof(IMemoryCache) or "IOutputCacheStore" or "IResponseCache"
+            && field.FieldType.Name
+                is nameof(MemoryCache)
+                    or nameof(IMemoryCache)
+                    or "IOutputCacheStore"
+                    or "IResponseCache"
         );
 
     private sealed record Found(MemoryCache? OfContainer, MemoryCache[] All);

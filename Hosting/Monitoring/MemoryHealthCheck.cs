@@ -2,8 +2,13 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace MemTrace.Hosting;
 
-internal sealed class MemoryHealthCheck(PressureMonitor monitor, StallMonitor stalls, IncompleteMonitor incomplete, OutageMonitor outage, OutOfMemoryMonitor failures)
-    : IHealthCheck
+internal sealed class MemoryHealthCheck(
+    PressureMonitor monitor,
+    StallMonitor stalls,
+    IncompleteMonitor incomplete,
+    OutageMonitor outage,
+    OutOfMemoryMonitor failures
+) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken)
     {

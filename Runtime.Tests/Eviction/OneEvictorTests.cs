@@ -8,7 +8,9 @@ public sealed class OneEvictorTests
         (int seeds, int admitted, int refused) = (LongTests.Scale(2000), 0, 0);
         for (int seed = 0; seed < seeds; seed++)
         {
-            Outcome reserved = Ask(seed, (root, _, bytes) => root.TryReserve(bytes, out MemoryReservation? _) || root.TryReserve(bytes, out MemoryReservation? _));
+            Outcome reserved = Ask(seed, (root, _, bytes) =>
+                root.TryReserve(bytes, out MemoryReservation? _) || root.TryReserve(bytes, out MemoryReservation? _)
+            );
             Outcome guarded = Ask(seed, (_, pressure, bytes) => !pressure.MustReject(bytes));
 
             Assert.Equal((seed, reserved), (seed, guarded));

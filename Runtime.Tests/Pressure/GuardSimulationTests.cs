@@ -39,7 +39,9 @@ public sealed class GuardSimulationTests
         }
 
         // With a spent share, the promise of service would show nothing.
-        TestContext.Current.TestOutputHelper!.WriteLine($"{unspent} of {seeds} unspent, {served} served, {refused} refused");
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{unspent} of {seeds} unspent, {served} served, {refused} refused"
+        );
         Assert.InRange(unspent, seeds / 4, seeds);
         Assert.InRange(refused, 0, served / 2);
     }

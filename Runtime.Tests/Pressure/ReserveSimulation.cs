@@ -104,7 +104,10 @@ internal sealed class ReserveSimulation
         if (request is not null)
             _refusedSince.Remove(endpoint);
         else if (!_refusedSince.TryAdd(endpoint, _host.Now) && !MayBeSpent)
-            Assert.True(_host.Now - _refusedSince[endpoint] <= MaxRefusalMilliseconds, $"{endpoint} is not served again.");
+            Assert.True(
+                _host.Now - _refusedSince[endpoint] <= MaxRefusalMilliseconds,
+                $"{endpoint} is not served again."
+            );
     }
 
     private void Allocate(SimulatedHost.Request request)
@@ -122,7 +125,10 @@ internal sealed class ReserveSimulation
 
         // Nobody knows the size of an endpoint's first request.
         long firstBytes = _endpoints.Max(one => one.Kind == EndpointKind.Keeps ? one.StoredBytes : 0);
-        Assert.True(_keptBytes <= LimitBytes / 16 + firstBytes, $"The reserve has admitted {_keptBytes} bytes that stay.");
+        Assert.True(
+            _keptBytes <= LimitBytes / 16 + firstBytes,
+            $"The reserve has admitted {_keptBytes} bytes that stay."
+        );
         MayBeSpent |= _keptBytes > (_endpoints.All(one => one.Usage.IsKnown) ? LimitBytes / 80 : LimitBytes / 256);
     }
 }

@@ -136,7 +136,10 @@ internal sealed class CacheSet(MemoryTrace? node, Action? changed = null)
     // The longest idle first, and among equals the largest.
     private List<RegisteredCache> SortCaches()
     {
-        List<(RegisteredCache Cache, long Bytes)> caches = [.. UserCaches().Select(cache => (cache, cache.ReadOffer()))];
+        List<(RegisteredCache Cache, long Bytes)> caches =
+        [
+            .. UserCaches().Select(cache => (cache, cache.ReadOffer())),
+        ];
         using (_lock.EnterUninterrupted())
         {
             RenewForecasts();

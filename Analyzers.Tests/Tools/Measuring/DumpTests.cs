@@ -150,7 +150,10 @@ public sealed partial class DumpTests
         var report = Measurement.WithoutSource(snapshot, s_silent);
 
         Assert.Equal("live, of which MemoryTrace.Default has 1.0, and the host's trace has 2.0", report.TraceSummary);
-        Assert.Matches($@"Process {process.Id} \(\S+\), \d{{4}}-\d\d-\d\d [\d:]+ UTC\.", new HtmlHeapReport(report).Render());
+        Assert.Matches(
+            $@"Process {process.Id} \(\S+\), \d{{4}}-\d\d-\d\d [\d:]+ UTC\.",
+            new HtmlHeapReport(report).Render()
+        );
     }
 
     [Theory]

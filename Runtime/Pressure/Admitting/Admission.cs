@@ -107,13 +107,20 @@ internal sealed class Admission(Room room, Limit[] limits, Collector collector)
 
     private long ReadDistance()
     {
-        long distance = long.MaxValue;
-        foreach (Limit limit in limits)
+        try
         {
-            if (limit.IsEnforced && limit.Read() is var usage)
-                distance = Math.Min(distance, Usage.ShareOf(usage.LimitBytes, NearShare) - usage.UsedBytes);
-        }
+            long distance = long.MaxValue;
+            foreach (Limit limit in limits)
+            {
+                if (limit.IsEnforced && limit.Read() is var usage)
+                    distance = Math.Min(distance, Usage.ShareOf(usage.LimitBytes, NearShare) - usage.UsedBytes);
+            }
 
-        return distance;
+            return distance;
+        }
+        catch (OutOfMemoryException)
+        {
+            return 0;
+        }
     }
 }

@@ -121,7 +121,8 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         long expected = endpoint.ExpectedBytes;
 
         // A first request also sets up what later ones use, so it can be far larger than they are.
-        bool needsSecondTry = borrower.Requests == 1 && borrower.Payer == _ledger.First && !_ledger.Trial.MayCover(expected);
+        bool needsSecondTry =
+            borrower.Requests == 1 && borrower.Payer == _ledger.First && !_ledger.Trial.MayCover(expected);
         if (!endpoint.IsKnown || needsSecondTry)
             return (_ledger.First, _ledger.First.CapacityBytes / AccountToFirstRequestRatio);
         if (!borrower.IsTrusted)

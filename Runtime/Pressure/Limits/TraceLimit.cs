@@ -38,7 +38,8 @@ internal sealed class TraceLimit : Limit
         ];
     }
 
-    public override IEnumerable<CollectionKind> ChooseCollectionsAfterDrop(Demand demand) => [CollectionKind.WithReading];
+    public override IEnumerable<CollectionKind> ChooseCollectionsAfterDrop(Demand demand) =>
+        [CollectionKind.WithReading];
 
     protected override Usage ReadUsage()
     {

@@ -83,10 +83,7 @@ internal sealed record HeapReport(MemoryMap Map, IReadOnlyList<HeapRow> Rows)
             [] => "live, and the program has no trace",
             [var only] => $"live, of which the trace has {AmountOf(only)}",
             _ => "live, of which "
-                + string.Join(
-                    ", and ",
-                    Traces.Select(trace => $"{trace.Description} has {AmountOf(trace)}")
-                ),
+                + string.Join(", and ", Traces.Select(trace => $"{trace.Description} has {AmountOf(trace)}")),
         };
 
     /// <summary>The size of the process, and what has changed since an earlier report, where they are known.</summary>

@@ -23,7 +23,10 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     {
         var dump = new Dump(path, $"'{path}'");
         if (dump.HasStableHeap)
-            return new(dump, removal: null) { Origin = new($"The dump {Path.GetFileName(path)}", File.GetLastWriteTimeUtc(path)) };
+            return new(dump, removal: null)
+            {
+                Origin = new($"The dump {Path.GetFileName(path)}", File.GetLastWriteTimeUtc(path)),
+            };
         dump.Dispose();
         throw dump.Refusal("was taken during a garbage collection. Take another one.");
     }
@@ -49,7 +52,11 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
             // Unix can read an open file after its deletion. Not even a crash of the tool then leaves the dump behind.
             if (platform.DeletesOpenFiles)
                 removal.Dispose();
-            return new(dump, removal) { ProcessBytes = program.ResidentBytes, Origin = new($"Process {program.Id} ({program.Name})", DateTimeOffset.UtcNow) };
+            return new(dump, removal)
+            {
+                ProcessBytes = program.ResidentBytes,
+                Origin = new($"Process {program.Id} ({program.Name})", DateTimeOffset.UtcNow),
+            };
         }
         catch
         {

@@ -6,5 +6,6 @@ namespace MemTrace.Tool.Measuring.Snapshots;
 /// <param name="Time">When the dump was written.</param>
 internal sealed record SnapshotOrigin(string Source, DateTimeOffset Time)
 {
-    public string Text => string.Create(CultureInfo.InvariantCulture, $"{Source}, {Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC.");
+    public string Text =>
+        string.Create(CultureInfo.InvariantCulture, $"{Source}, {Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC.");
 }
