@@ -81,6 +81,16 @@ public sealed class PlainCacheTests : SimulatedHostTest
         Assert.Equal(MemoryPressureLevel.High, Pressure.Level);
     }
 
+    [Fact]
+    public async Task Recount_DoesNotReachTheHostThroughThem()
+    {
+        Builder.Services.AddSingleton<Outbox>();
+        await StartGuardedAsync();
+        App.Services.GetRequiredService<Outbox>().Add(20_000_000);
+
+        Assert.InRange(new MemoryTrace("test").Recount(new List<object> { Caches }).HeldBytes, 0, 1_000_000);
+    }
+
     [Fact, LongTest, OwnProcess]
     public async Task LimitOnTheServices_CompactsThePlainCache_InsteadOfRefusing()
     {

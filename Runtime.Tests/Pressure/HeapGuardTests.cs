@@ -88,6 +88,17 @@ public sealed class HeapGuardTests
     }
 
     [Fact]
+    public void UsualGaps_CostAHealthyHeapNoRoom()
+    {
+        KeepOld(860);
+        _heap.GapBytes = 50;
+        _heap.AddGarbage(50);
+
+        Assert.False(_pressure.MustReject(0));
+        Assert.Equal([Generation0], _heap.Requested);
+    }
+
+    [Fact]
     public void MarksForABudget_DoNotApplyToTheHeap()
     {
         _pressure = NewPressure(

@@ -22,6 +22,22 @@ public sealed class ReserveTests
     }
 
     [Fact]
+    public void EndpointThatReplacesOldData_IsServed_WithFewFullCollections()
+    {
+        _host.Fill(percent: 91);
+        int served = 0;
+
+        for (int request = 0; request < 5000; request++)
+        {
+            served += _host.Send(_read with { Kind = Keeps, StoredBytes = 1000 });
+            _host.Heap.Drop(1000);
+        }
+
+        Assert.Equal(5000, served);
+        Assert.InRange(_host.Heap.Requested.Count(kind => kind == CollectionKind.Blocking), 5, 15);
+    }
+
+    [Fact]
     public void FullQueue_RefusesItsProducer_AndServesItsConsumer()
     {
         SimulatedEndpoint produce = new(Keeps, 1000, StoredBytes: 60_000);

@@ -40,6 +40,7 @@ internal static class ObjectRoles
         new(typeof(TreeState), ObjectRole.Stop, EndsWatch: true),
         new(typeof(Quota), ObjectRole.Stop, EndsWatch: true),
         new(typeof(CacheSet.Member), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(IPlainCaches), ObjectRole.Stop, EndsWatch: true),
         new(typeof(NodeClaims), ObjectRole.Stop, EndsWatch: true),
         new(typeof(Claim), ObjectRole.Stop, EndsWatch: true),
         new(typeof(PartCharges), ObjectRole.Stop, EndsWatch: true),

@@ -69,14 +69,19 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
     /// <param name="liveBytes">What it has left. Garbage may be among it.</param>
     public bool TryClear(long liveBytes)
     {
-        if (UnpaidBytes(liveBytes) > StepBytes)
+        long unpaid = UnpaidBytes(liveBytes);
+        if (unpaid > StepBytes)
+        {
+            // They have kept no more than that, so the rest may be lent again.
+            LimitUnsettled(unpaid);
             return false;
+        }
 
         if (liveBytes < _paidBytes)
             Refund(_paidBytes - liveBytes);
         foreach (Borrower borrower in _active)
             borrower.Clear();
-        ForgetUnsettled();
+        LimitUnsettled(0);
         return true;
     }
 
@@ -98,7 +103,7 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
         Unexplained.KeptBytes += rest;
         _paidBytes += growth;
         _active.Clear();
-        ForgetUnsettled();
+        LimitUnsettled(0);
     }
 
     // Among equals, one that has allocated much more than the growth has mostly made garbage.
@@ -116,5 +121,9 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
         }
     }
 
-    private void ForgetUnsettled() => First.UnsettledBytes = Trial.UnsettledBytes = Trusted.UnsettledBytes = 0;
+    private void LimitUnsettled(long bytes)
+    {
+        foreach (Account account in (ReadOnlySpan<Account>)[First, Trial, Trusted])
+            account.UnsettledBytes = Math.Min(account.UnsettledBytes, bytes);
+    }
 }

@@ -86,8 +86,12 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         Loan? loan = Offer(borrower, endpoint, inputBytes);
         if (loan is not null && (IsCollectionDue(borrower) || !IsCovered(loan)))
         {
-            // That may change the endpoint's standing.
-            Collect();
+            // A young collection is cheap, and enough to show that little has grown. Only a full one shows that something has.
+            CollectYoung();
+            if (borrower.AwaitsTrust || !IsCoveredWithEase(loan))
+                CollectFully();
+
+            // Those may have changed the endpoint's standing.
             loan = Offer(borrower, endpoint, inputBytes) is { } second && IsCovered(second) ? second : null;
         }
 
@@ -157,13 +161,19 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
     private static long StopLineOf(Usage usage) =>
         usage.CeilingBytes + (long)(StopShare * (usage.LimitBytes - usage.CeilingBytes));
 
-    // A young collection is cheap, and enough to show that nothing has grown. Only a full one shows that something has.
-    private void Collect()
+    // Old garbage must not use up the account, or each request would need a young collection.
+    private bool IsCoveredWithEase(Loan loan) =>
+        IsCovered(loan) && _unpaidBytes <= (loan.Account.LeftBytes / 2 - loan.Account.LentBytes) / 2;
+
+    private void CollectYoung()
     {
         bool hasGarbage = _heap.AllocatedBytes - _allocatedBytes > _ledger.StepBytes;
         if (hasGarbage && collector.TryCollect(CollectionKind.Generation1))
             JudgeNewCollection();
+    }
 
+    private void CollectFully()
+    {
         long startedAt = collector.Clock();
         bool isOpen = _unpaidBytes > 0 || _ledger.Unexplained.LeftBytes <= 0;
         if (!isOpen || startedAt < _nextFullCollectionAt || _heap.IsBeingRead)

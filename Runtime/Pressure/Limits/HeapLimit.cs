@@ -9,6 +9,9 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     private const double HighestCeiling = 0.9;
     private const double LowestCeiling = 0.8;
 
+    // Any heap that is swept has some gaps, which the collector fills again. To compact for those would cost a healthy server dearly.
+    private const int LimitToUsualGapsRatio = 20;
+
     public override bool ShowsEvictedBytes => true;
 
     public override bool IsEnforced => optionBytes is null;
@@ -27,10 +30,11 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     public override IEnumerable<CollectionKind> ChooseCollections(Demand demand, bool isAfterEviction)
     {
         // So near its own limit, the collector would soon block by itself. Freed regions that stay committed can fail an allocation.
-        if (!ReachesCeiling(Heap.Read()))
+        HeapFigures heap = Heap.Read();
+        if (!ReachesCeiling(heap))
             return isAfterEviction ? [Background] : [Generation0, Generation1, Background];
 
-        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, HasLargeGaps() ? Decommitting : Blocking];
+        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, HasLargeGaps(heap) ? Decommitting : Blocking];
     }
 
     protected override Usage ReadUsage()
@@ -38,7 +42,7 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         HeapFigures heap = Heap.Read();
 
         // Gaps use the collector's limit. Like garbage, they are room until a collection has failed to free them.
-        (long gaps, long fixedGaps) = ReachesCeiling(heap) ? (heap.GapBytes, heap.FixedGapBytes) : (0, 0);
+        (long gaps, long fixedGaps) = ReachesCeiling(heap) && HasLargeGaps(heap) ? (heap.GapBytes, heap.FixedGapBytes) : (0, 0);
         long kept = Math.Min(heap.Bytes, heap.LeftBytes) + fixedGaps;
 
         // Without a collection to tell, new bytes are not held against a request.
@@ -55,7 +59,7 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     private bool ReachesCeiling(HeapFigures heap) =>
         !(optionBytes < Usage.ShareOf(heap.LimitBytes, CeilingShareOf(heap.LimitBytes)));
 
-    private bool HasLargeGaps() => Heap.Read().GapBytes > Read().MarginBytes;
+    private static bool HasLargeGaps(HeapFigures heap) => heap.GapBytes > heap.LimitBytes / LimitToUsualGapsRatio;
 
     private double CeilingShareOf(long limitBytes) =>
         Math.Clamp(1 - (double)Heap.WorkingBytes / limitBytes, LowestCeiling, HighestCeiling);
