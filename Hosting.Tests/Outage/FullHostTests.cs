@@ -123,6 +123,26 @@ public sealed class FullHostTests : SimulatedHostTest
         }
     }
 
+    [Theory, OwnProcess]
+    [InlineData(false, "HoldersUnknown")]
+    [InlineData(true, "LargestHolders")]
+    public async Task ReadingForTheLog_GivesUp_BeforeItCausesRefusals(bool isRefusing, string logged)
+    {
+        Builder.Services.AddSingleton(Enumerable.Range(0, 200_000).Select(_ => new object()).ToList());
+        await StartGuardedAsync();
+        App.Services.GetRequiredService<List<object>>();
+        Fill(percent: 80);
+        Heap.Keep(Pressure.Admission.ReadSpareBytes() - 1000);
+        Heap.CollectByItself(isFull: true);
+        HolderLog log = App.Services.GetRequiredService<HolderLog>();
+
+        log.Request(isRefusing);
+        for (int check = 0; check < 3; check++)
+            log.LogIfRequested();
+
+        Assert.Equal(logged, App.Services.GetFakeLogCollector().LatestRecord.Id.Name);
+    }
+
     [Fact]
     public async Task Meter_CountsOnEveryThreadOfItsRequest_AndNoOtherWork()
     {

@@ -30,7 +30,7 @@ internal sealed class FillingHeapMonitor(
         if (_hasLogged)
         {
             logger.HeapFilling(figures.LeftBytes, figures.LimitBytes);
-            holders.Request();
+            holders.Request(isRefusing: false);
         }
     }
 

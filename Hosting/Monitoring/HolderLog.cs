@@ -2,8 +2,8 @@ using System.Globalization;
 
 namespace MemTrace.Hosting;
 
-/// <summary>Logs the largest holders after a monitor has asked for them. Only <see cref="Request"/> is thread-safe.</summary>
-internal sealed class HolderLog(HolderReader reader, GuardedLogger logger)
+/// <summary>Logs the largest holders after a monitor has asked for them. Not thread-safe.</summary>
+internal sealed class HolderLog(HolderReader reader, MemoryPressure pressure, GuardedLogger logger)
 {
     private const int LoggedHolders = 5;
 
@@ -11,21 +11,25 @@ internal sealed class HolderLog(HolderReader reader, GuardedLogger logger)
     private const int MaxReadings = 3;
 
     private int _readingsLeft;
+    private bool _isRefusing;
 
-    public void Request() => Volatile.Write(ref _readingsLeft, MaxReadings);
+    /// <param name="isRefusing">Whether the host refuses requests already. If not, the reading must not make it.</param>
+    public void Request(bool isRefusing) =>
+        (_readingsLeft, _isRefusing) = (MaxReadings, isRefusing || (_isRefusing && _readingsLeft > 0));
 
     public void LogIfRequested()
     {
-        if (Volatile.Read(ref _readingsLeft) <= 0)
+        if (_readingsLeft == 0)
             return;
 
         // The last reading may be older than the flood.
-        bool isLast = Interlocked.Decrement(ref _readingsLeft) == 0;
-        HolderReading? reading = reader.ReadNow();
+        bool isLast = --_readingsLeft == 0;
+        long spare = _isRefusing ? 0 : pressure.Admission.ReadSpareBytes();
+        HolderReading? reading = reader.ReadNow(roomBytes: spare > 0 ? spare : long.MaxValue);
         if (reading is { IsIncomplete: true } && !isLast)
             return;
 
-        Volatile.Write(ref _readingsLeft, 0);
+        _readingsLeft = 0;
         if (reading?.Recount is { Holders: [_, ..] holders } recount)
             logger.LargestHolders(string.Join("; ", holders.Take(LoggedHolders).Select(Describe)), recount.HeldBytes);
         else

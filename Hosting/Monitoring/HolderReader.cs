@@ -51,7 +51,7 @@ internal sealed class HolderReader(
             try
             {
                 if (Time.GetElapsedTime(_readAt) >= _pause && HasRoomToRead)
-                    ReadOwn();
+                    ReadOwn(roomBytes: long.MaxValue);
             }
             finally
             {
@@ -62,7 +62,8 @@ internal sealed class HolderReader(
         return _last;
     }
 
-    public HolderReading? ReadNow()
+    /// <param name="roomBytes">A reading of its own uses at most half of this.</param>
+    public HolderReading? ReadNow(long roomBytes = long.MaxValue)
     {
         if (options.Value.WatchesServices)
         {
@@ -71,7 +72,7 @@ internal sealed class HolderReader(
         }
 
         lock (_reading)
-            return ReadOwn();
+            return ReadOwn(roomBytes);
     }
 
     private HolderReading? LastOf(MemoryTrace trace) =>
@@ -84,8 +85,9 @@ internal sealed class HolderReader(
         "IL3050",
         Justification = "The result has the reason for the missing holders."
     )]
-    private HolderReading? ReadOwn()
+    private HolderReading? ReadOwn(long roomBytes)
     {
+        _own.EnsureTree().MaxReadingRoom = roomBytes;
         long startedAt = Time.GetTimestamp();
         HolderReading? reading;
         using (_own.WatchAll(services))

@@ -211,5 +211,6 @@ public sealed class ReserveTests
         _host.Send(_read, 2);
 
         Assert.Equal(isMeasured, _read.Usage.IsKnown);
+        Assert.Equal(LimitBytes * (8775 - 100 * percent) / 10_000, _host.Pressure.Admission.ReadSpareBytes());
     }
 }

@@ -61,6 +61,15 @@ internal sealed class Admission(Room room, Limit[] limits, Collector collector)
         return refused;
     }
 
+    /// <summary>How many more live bytes the heap and the container take before requests are refused.</summary>
+    public long ReadSpareBytes() =>
+        limits
+            .Where(static limit => limit.IsEnforced)
+            .Select(static limit => limit.Read())
+            .Select(static usage => usage.With(usage.KeptBytes).SpareBytes)
+            .Append(long.MaxValue)
+            .Min();
+
     /// <summary>Whether there is room, or can be made. It counts no refusal.</summary>
     public bool HasRoom() => room.Admit(bytes: 0) is null;
 

@@ -34,7 +34,9 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         if (!ReachesCeiling(heap))
             return isAfterEviction ? [Background] : [Generation0, Generation1, Background];
 
-        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, HasLargeGaps(heap) ? Decommitting : Blocking];
+        return isAfterEviction
+            ? [Decommitting]
+            : [Generation0, Generation1, HasLargeGaps(heap) ? Decommitting : Blocking];
     }
 
     protected override Usage ReadUsage()
@@ -42,7 +44,8 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         HeapFigures heap = Heap.Read();
 
         // Gaps use the collector's limit. Like garbage, they are room until a collection has failed to free them.
-        (long gaps, long fixedGaps) = ReachesCeiling(heap) && HasLargeGaps(heap) ? (heap.GapBytes, heap.FixedGapBytes) : (0, 0);
+        (long gaps, long fixedGaps) =
+            ReachesCeiling(heap) && HasLargeGaps(heap) ? (heap.GapBytes, heap.FixedGapBytes) : (0, 0);
         long kept = Math.Min(heap.Bytes, heap.LeftBytes) + fixedGaps;
 
         // Without a collection to tell, new bytes are not held against a request.
