@@ -124,6 +124,7 @@ public sealed class ReserveTests
         _host.Send(_read, 100);
 
         _host.Heap.IsBeingRead = true;
+        Assert.Null(_host.Begin(new(OnlyAllocates, 100)));
         _host.Heap.Keep(3_500_000);
         _host.Send(_read, 200);
         _host.Heap.Drop(1_000_000);

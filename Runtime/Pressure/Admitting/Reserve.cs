@@ -114,11 +114,14 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         bool hasItsTurn =
             now >= borrower.ResumesAt
             && (borrower.IsTrusted || borrower.RunningRequests == 0)
-            && (account != _ledger.First || now >= _nextFirstRequestAt);
+            && (account != _ledger.First || MayRiskFirstRequest(now));
         return hasItsTurn && account.MayCover(bytes)
             ? new Loan(this, borrower, account, bytes, _ledger.Unexplained.KeptBytes)
             : null;
     }
+
+    // A reading has counted on the room that such a request may take.
+    private bool MayRiskFirstRequest(long now) => now >= _nextFirstRequestAt && !_heap.IsBeingRead;
 
     private (Account Account, long Bytes) ChooseAccount(Borrower borrower, EndpointUsage endpoint)
     {
