@@ -149,6 +149,19 @@ public sealed class ProcessTests : MeasuringTest
         Assert.Equal("Themes.Changed", Assert.Single(Measure(Themes.Subscribe, inPauses: Leak).Holders).Name);
     }
 
+    [Fact]
+    public void StaticFieldThatGrows_ExplainsItsOwnCount_AndNoMore()
+    {
+        Assert.Equal(0, Measure(() => AddPageAndCount(100)).DriftBytesPerRun);
+        Assert.InRange(Measure(() => AddPageAndCount(5000)).DriftBytesPerRun, 4000, 4900);
+
+        void AddPageAndCount(int bytes)
+        {
+            Themes.AddPage();
+            Root.Add(bytes);
+        }
+    }
+
     private string[] RowsOf(Action work) => [.. Measure(work).Holders.Select(row => row.Name)];
 
     private MemoryGrowth Measure(Action work, int? runs = 256, Action? inPauses = null, params object[] roots) =>
