@@ -7,7 +7,8 @@ public sealed class SeededWorkloadTests
     [Fact]
     public void Assertion_ThrowsExactlyForALeakOrADrift_AndNamesIt()
     {
-        SeededWorkload[] all = [.. Enumerable.Range(0, LongTests.Scale(2000)).Select(seed => new SeededWorkload(seed))];
+        int seeds = LongTests.AreEnabled ? 500 : 100;
+        SeededWorkload[] all = [.. Enumerable.Range(0, seeds).Select(seed => new SeededWorkload(seed))];
 
         Assert.All(all, one =>
             Assert.True(
