@@ -7,6 +7,8 @@ namespace MemTrace;
 internal sealed class Region(string? name, Region? parent, RegionKind kind)
 {
     private Dictionary<RowType, TypeTally>? _tallies;
+    private BufferSums _buffers;
+    private BufferSums _smallArrays;
 
     public string? Name => name;
 
@@ -32,17 +34,19 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
 
     public long Bytes => Tallies.Sum(tally => tally.Bytes);
 
-    public BufferSums Buffers { get; private set; }
+    public BufferSums Buffers => _buffers;
 
     /// <summary>The arrays of bytes that are buffers only if their row has a pile of them.</summary>
-    public BufferSums SmallArrays { get; private set; }
+    public BufferSums SmallArrays => _smallArrays;
 
-    public void AddBuffer(BufferSums one)
+    /// <summary>Adds the content of a buffer or a small array.</summary>
+    public void AddBuffer(object value, long bytes, CoveredBuffers? covered)
     {
-        if (one.All < TypeFacts.SmallestBuffer)
-            SmallArrays += one;
+        ref BufferSums sums = ref bytes < TypeFacts.SmallestBuffer ? ref _smallArrays : ref _buffers;
+        if (covered is null)
+            sums += new BufferSums(bytes);
         else
-            Buffers += one;
+            sums += covered.Classify(value, bytes);
     }
 
     /// <summary>Charges an object's own bytes.</summary>
@@ -62,7 +66,7 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
 
     public void Clear()
     {
-        Buffers = SmallArrays = default;
+        _buffers = _smallArrays = default;
         foreach (TypeTally tally in Tallies)
             (tally.Count, tally.Bytes, tally.WatchedBytes, tally.SpareBytes, tally.Sample) = (0, 0, 0, 0, null);
     }

@@ -272,7 +272,7 @@ internal sealed class RowPass : IReferenceVisitor
             && _parent?.FixedBuffers?.Includes(_parentValue!, field) != true
         )
         {
-            _region.AddBuffer(_covered?.Classify(value, bytes) ?? new BufferSums(bytes));
+            _region.AddBuffer(value, bytes, _covered);
             if (_covered?.IsOnlyWatched(value) == true)
                 tally.WatchedBytes += bytes;
         }

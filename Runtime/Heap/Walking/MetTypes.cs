@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace MemTrace;
 
 /// <summary>The types that one attempt of a walk has met, each with what its policy notes about it. Not thread-safe.</summary>
@@ -15,14 +13,24 @@ internal sealed class MetTypes<TNote>(HeapWalker walk, Func<TypeFacts, TNote> me
     private readonly Dictionary<Type, TNote> _all = [];
     private readonly Dictionary<nint, TNote> _awaits = [];
 
-    // A lookup in the dictionary would cost as much as the rest of an object's visit.
-    private readonly (Type? Type, TNote Note)[] _recent = new (Type?, TNote)[1 << RecentBits];
+    // To ask an object for its type, and to look that up, would cost as much as the rest of its visit.
+    // The dictionary keeps these classes loaded, so no other class gets one of their handles.
+    private readonly (nint Handle, TNote? Note)[] _recent = new (nint, TNote?)[1 << RecentBits];
 
     public IEnumerable<TNote> All => _all.Values.Concat(_awaits.Values);
 
     /// <summary>Null if the object's type cannot be read. The walk then counts it as skipped.</summary>
-    /// <remarks>This is the one place where a walk catches. Any other exception ends the whole reading.</remarks>
     public TNote? Of(object value)
+    {
+        nint handle = ClassHandle.Of(value);
+        (nint recentHandle, TNote? note) = _recent[SlotOf(handle)];
+        return recentHandle == handle && note is not null ? note : LookUp(value, handle);
+    }
+
+    private static uint SlotOf(nint handle) => Hashing.Scatter((int)handle) >> (32 - RecentBits);
+
+    // This is the one place where a walk catches. Any other exception ends the whole reading.
+    private TNote? LookUp(object value, nint handle)
     {
         Type? type = null;
         try
@@ -31,12 +39,10 @@ internal sealed class MetTypes<TNote>(HeapWalker walk, Func<TypeFacts, TNote> me
                 return _paused.CanRead(value) ? OfAwait(_paused, _paused.AddressOf(value)) : Skip(value);
 
             type = _readType is null ? value.GetType() : _readType(value);
-            ref (Type? Type, TNote Note) recent = ref _recent[
-                Hashing.Scatter(RuntimeHelpers.GetHashCode(type)) >> (32 - RecentBits)
-            ];
-            if (!ReferenceEquals(recent.Type, type))
-                recent = (type, _all.GetValueOrDefault(type) ?? (_all[type] = Meet(type, TypeFacts.Of)));
-            return recent.Note;
+            TNote note = _all.GetValueOrDefault(type) ?? (_all[type] = Meet(type, TypeFacts.Of));
+            if (_readType is null && handle == type.TypeHandle.Value)
+                _recent[SlotOf(handle)] = (handle, note);
+            return note;
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
