@@ -53,31 +53,67 @@ public sealed class BudgetTests : MeasuringTest
     }
 
     [Theory]
-    [InlineData(10, 1, 1024)]
-    [InlineData(10, 50, 1024)]
-    [InlineData(1000, 1, 256)]
-    public void SlowWork_EndsAtTenSecondsOfItsFastestRun_HoweverBusyTheMachineIs(
-        int milliseconds,
-        int slowdown,
-        int runs
-    )
+    [InlineData(2, 8192)]
+    [InlineData(10, 1024)]
+    [InlineData(1000, 256)]
+    public void SlowWork_EndsAtTenSeconds(int milliseconds, int runs) =>
+        Assert.Equal(runs, RunsOfALeak(_ => milliseconds, coreShare: 1));
+
+    [Fact]
+    public void SeededLoads_ChangeNoBudget()
     {
-        var time = new ManualTime();
+        Assert.All(Enumerable.Range(0, LongTests.Scale(40)), seed =>
+        {
+            var random = new Random(seed);
+            (double milliseconds, int threads) = (2 * Math.Pow(2, 7 * random.NextDouble()), random.Next(2, 17));
 
-        MemoryGrowth growth = Root.RepeatWithPauses(
-            () =>
-            {
-                _broker.Poison(Block());
-                time.Now += TimeSpan.FromMilliseconds(
-                    milliseconds * (_broker.Poisoned.Count % 100 == 0 ? 1 : slowdown)
-                );
-            },
-            pause => time.Now += pause,
-            [_broker],
-            runs: null,
-            time
-        );
+            // A run that is shorter than a time slice sometimes has a core to itself.
+            double UnderLoad(int run) => milliseconds < 3 && run % 100 == 0 ? milliseconds : milliseconds * threads;
 
-        Assert.Equal((runs, "Broker.Poisoned"), (_broker.Poisoned.Count, Assert.Single(growth.Holders).Name));
+            Assert.Equal(RunsOfALeak(_ => milliseconds, coreShare: 1), RunsOfALeak(UnderLoad, 1.0 / threads));
+        });
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(4, 0.5)]
+    [InlineData(12, 0.25)]
+    [InlineData(5000, 0.0625)]
+    public void ShareOfACore_LeavesOutTheTimeInWhichTheThreadHasNotRun(int gapMilliseconds, double share) =>
+        Assert.Equal(share, CoreShare.Measure(new SharedCore(gapMilliseconds)), tolerance: 0.02);
+
+    private static int RunsOfALeak(Func<int, double> millisecondsOfRun, double coreShare)
+    {
+        (var broker, var time) = (new Broker(), new ManualTime());
+        MemoryGrowth growth = new ManualTimers()
+            .NewRoot()
+            .RepeatWithPauses(
+                () =>
+                {
+                    broker.Poison(new byte[8]);
+                    time.Now += TimeSpan.FromMilliseconds(millisecondsOfRun(broker.Poisoned.Count));
+                },
+                pause => time.Now += pause,
+                [broker],
+                runs: null,
+                time,
+                coreShare
+            );
+
+        Assert.Equal("Broker.Poisoned", Assert.Single(growth.Holders).Name);
+        return broker.Poisoned.Count;
+    }
+
+    /// <summary>The clock of a thread that loses its core after each 4 milliseconds.</summary>
+    private sealed class SharedCore(int gapMilliseconds) : TimeProvider
+    {
+        private const int ReadingsInAMillisecond = 100;
+
+        private long _readings;
+
+        public override long TimestampFrequency => 1000 * ReadingsInAMillisecond;
+
+        public override long GetTimestamp() =>
+            ++_readings + _readings / (4 * ReadingsInAMillisecond) * gapMilliseconds * ReadingsInAMillisecond;
     }
 }

@@ -42,6 +42,40 @@ public sealed class DisturbanceTests
         });
     }
 
+    [Fact]
+    public void SeededTestsThatRaiseACountInBursts_FailNoHealthyWork_AndHideNoDriftOfAnother()
+    {
+        Assert.All(Enumerable.Range(0, LongTests.Scale(1000)), seed =>
+        {
+            var random = new Random(seed);
+            (var broker, var time, MemoryTrace trace) = (new Broker(), new ManualTime(), new ManualTimers().NewRoot());
+            TimeSpan run = TimeSpan.FromMilliseconds(1 << random.Next(5));
+            TimeSpan meanGap = run * (1 << random.Next(9));
+            (TimeSpan next, long raised, int lost) = (meanGap * random.NextDouble(), 0, seed % 3 == 0 ? 300 : 0);
+            trace.Child("shared").Gauge(broker, _ => raised);
+
+            MemoryGrowth growth = trace.RepeatWithPauses(
+                () =>
+                {
+                    Pass(run);
+                    trace.Child("own").Add(lost);
+                },
+                Pass,
+                [broker],
+                runs: seed % 2 == 0 ? null : 128,
+                time
+            );
+
+            Assert.Equal(lost, growth.DriftBytesPerRun);
+
+            void Pass(TimeSpan span)
+            {
+                for (time.Now += span; next <= time.Now; next += meanGap * 2 * random.NextDouble())
+                    raised += 50_000;
+            }
+        });
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData(128)]

@@ -1,5 +1,6 @@
 using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Support;
 using static MemTrace.Tests.Support.CacheScenario;
 
 namespace MemTrace.Tests.Growth;
@@ -109,6 +110,50 @@ public sealed class DriftTests : MeasuringTest
                 + "that the roots do not hold, until a limit refused a request. A release is lost.",
             Root.Repeat(() => uploads.TryReserve(5000, out _), _broker).Failure()
         );
+    }
+
+    [Fact]
+    public void SeededReservationsThatFillALimit_AreLostExactlyIfNothingHoldsTheirBytes()
+    {
+        Assert.All(Enumerable.Range(0, LongTests.Scale(300)), seed =>
+        {
+            var random = new Random(seed);
+            (var broker, MemoryTrace trace, bool isHeld) = (new Broker(), new ManualTimers().NewRoot(), seed % 2 == 0);
+            (int size, int eachRun) = (random.Next(1000, 20_000), random.Next(1, 4));
+            MemoryTrace uploads = trace.Child("uploads");
+            (random.Next(2) == 0 ? trace : uploads).LimitBytes = (size << random.Next(5)) + random.Next(size);
+
+            MemoryGrowth growth = trace.RepeatWhileGrowing(
+                () =>
+                {
+                    for (int count = 0; count < eachRun; count++)
+                    {
+                        if (uploads.TryReserve(size, out _) && isHeld)
+                            broker.Ready.Enqueue(new byte[size]);
+                    }
+                },
+                broker
+            );
+
+            Assert.Matches(isHeld ? "^Nothing grows" : "^The count of 'root/uploads' has risen", growth.ToString());
+        });
+    }
+
+    [Fact]
+    public void RequestThatIsTooLarge_MakesNoLostReleaseOfWhatTheFirstRunCounts()
+    {
+        Root.LimitBytes = 1_000_000;
+
+        MemoryGrowth growth = Root.Repeat(
+            () =>
+            {
+                Root.Add(Root.TotalBytes == 0 ? 50_000 : 0);
+                Assert.False(Root.TryReserve(2_000_000, out _));
+            },
+            _broker
+        );
+
+        Assert.Null(growth.Failure());
     }
 
     [Fact]

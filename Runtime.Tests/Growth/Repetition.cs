@@ -17,8 +17,14 @@ internal static class Repetition
         Action<TimeSpan> pause,
         object[] roots,
         int? runs = 128,
-        ManualTime? time = null
-    ) => new GrowthMeasurement(trace, runs, roots, work: null) { Time = time ?? new ManualTime() }.Run(work, pause);
+        ManualTime? time = null,
+        double coreShare = 1
+    ) =>
+        new GrowthMeasurement(trace, runs, roots, work: null)
+        {
+            Time = time ?? new ManualTime(),
+            Budget = new(() => coreShare),
+        }.Run(work, pause);
 
     /// <summary>Null if the assertion passes.</summary>
     public static string? Failure(this MemoryGrowth growth) =>

@@ -22,6 +22,13 @@ internal sealed class CensusTaker(MemoryTrace node, object[] roots, ProcessScope
 
     private ProcessScope? Scope => RuntimeFeature.IsDynamicCodeSupported ? scope : null;
 
+    /// <summary>The first walk of a process fills static caches, which a comparison with the next census would take for the work's.</summary>
+    public void WarmUp()
+    {
+        if (Last is null)
+            Take();
+    }
+
     public Census Take()
     {
         if (Scope is null)

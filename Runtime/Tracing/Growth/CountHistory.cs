@@ -7,15 +7,17 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class CountHistory
 {
-    // The key of a reading that follows no run.
-    private const int AfterPause = -1;
+    // An Add that lags behind the work moves a count in a pause too, but only by a little.
+    private const double ShareAtRestOfOtherTests = 0.25;
 
     private readonly MemoryTrace[] _tops;
     private readonly Registration<long>[] _gauges;
 
     // The position of each node in a reading.
     private readonly Dictionary<MemoryTrace, int> _nodes;
-    private readonly HashSet<MemoryTrace> _restless = [];
+
+    // For each number of runs, the first reading and the latest. No work has run between them.
+    private readonly Dictionary<int, long[]> _firstReadings = [];
     private readonly Dictionary<int, long[]> _readings = [];
     private readonly Dictionary<int, long[]> _gaugeReadings = [];
 
@@ -34,6 +36,7 @@ internal sealed class CountHistory
     public void Read(int runs)
     {
         long[] counts = _readings[runs] = new long[_nodes.Count];
+        _firstReadings.TryAdd(runs, counts);
         MemoryTrace[] ownCaches = [.. _tops.SelectMany(HostTraces.TracedCachesOf).Select(cache => cache.Node)];
         foreach (MemoryTrace top in _tops)
             ReadNode(top, top, counts, ownCaches);
@@ -63,24 +66,15 @@ internal sealed class CountHistory
                 .Distinct(),
         ];
 
-    /// <summary>The nodes whose counts rise or fall steadily between these readings.</summary>
+    /// <summary>Whether the work between two readings has left any count changed.</summary>
+    public bool HasMoved(int from, int to) => !_readings[from].AsSpan().SequenceEqual(_readings[to]);
+
+    /// <summary>The nodes whose counts rise or fall steadily between these readings, and only while the work runs.</summary>
     public MovingCount[] FindMoving(int[] runs) =>
-        [.. Between(runs).Where(count => count.Bytes.IsSteady && !_restless.Contains(count.Node))];
+        [.. Between(runs).Where(count => count.Bytes.IsSteady && !MovesAtRest(count, runs))];
 
     public IEnumerable<MovingCount> Between(int[] runs) =>
         _nodes.Keys.Select(node => new MovingCount(node, SumOf([node], runs)));
-
-    /// <summary>Leaves out the counts that have moved at least half as far since these readings, without any work. Another test moves those.</summary>
-    public void LeaveOutRestless(int[] runs)
-    {
-        Read(AfterPause);
-        foreach ((MemoryTrace node, Series bytes) in FindMoving(runs))
-        {
-            double sinceLast = (double)_readings[AfterPause][_nodes[node]] - _readings[runs[^1]][_nodes[node]];
-            if (sinceLast / (bytes.MeanPace * (runs[^1] - runs[0])) >= 0.5)
-                _restless.Add(node);
-        }
-    }
 
     public Series SumOf(MemoryTrace[] nodes, int[] runs) =>
         new(
@@ -89,6 +83,15 @@ internal sealed class CountHistory
                 nodes.Aggregate(0L, (sum, node) => Saturating.Add(sum, _readings[at][_nodes[node]]))
             )
         );
+
+    private bool MovesAtRest(MovingCount count, int[] runs)
+    {
+        int node = _nodes[count.Node];
+        double atRest = _readings
+            .Where(latest => latest.Key >= runs[0])
+            .Sum(latest => (double)latest.Value[node] - _firstReadings[latest.Key][node]);
+        return atRest / (count.Bytes.MeanPace * (runs[^1] - runs[0])) >= ShareAtRestOfOtherTests;
+    }
 
     private void Add(long[] counts, MemoryTrace node, long bytes) =>
         counts[_nodes[node]] = Saturating.Add(counts[_nodes[node]], bytes);

@@ -8,6 +8,8 @@ internal sealed record Drift(double BytesPerRun, string[] Paths, string[] GaugeO
 {
     private static readonly Drift s_none = new(0, [], []);
 
+    public bool Exists => BytesPerRun != 0;
+
     /// <summary>By how much the count had risen when a limit stopped it. Zero if it still drifts.</summary>
     public double FilledBytes { get; init; }
 

@@ -9,6 +9,7 @@ namespace MemTrace;
 /// </para>
 /// <para>
 /// A count can drift while its holder fills up. So counts are judged in the second half alone, where they are read more often.
+/// They are also read after each census and each pause, in which only other tests can move them.
 /// A drift ends the measurement, because more lost releases could make the work wait for ever.
 /// </para>
 /// </remarks>
@@ -19,19 +20,22 @@ internal sealed class GrowthMeasurement
 
     private const int FirstRuns = 128;
 
+    // Two bursts of another test can fall into the runs. It is unlikely that none falls into a wait so many times as long.
+    private const int DriftWaitFactor = 16;
+
     private static readonly TimeSpan s_briefPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan s_lastPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_maxDriftWait = TimeSpan.FromSeconds(10);
 
     private readonly MemoryTrace _node;
     private readonly int? _exactRuns;
     private readonly CensusTaker _censuses;
     private readonly bool _seesProcess;
     private readonly RowHistory _rows = new();
-    private readonly RunBudget _budget = new();
+    private readonly List<FilledLimit> _limits = [];
     private Func<Task> _work = null!;
     private Func<TimeSpan, Task> _pause = null!;
     private CountHistory _counts = null!;
-    private FilledLimit? _limit;
     private GrowthTurn? _turn;
 
     // As a local variable, its censuses would be in the rest of the heap.
@@ -50,6 +54,8 @@ internal sealed class GrowthMeasurement
     }
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    public RunBudget Budget { get; init; } = new(static () => CoreShare.Measure(TimeProvider.System));
 
     /// <inheritdoc cref="RunAsync"/>
     public MemoryGrowth Run(Action work, Action<TimeSpan> pause)
@@ -89,71 +95,86 @@ internal sealed class GrowthMeasurement
 
     private async Task RunFirstHalfAsync(int end)
     {
+        // The first run can fill a limit. But what it warms up can also explain a count, so the state after it is asked first.
+        NoteLimits();
         await RunUntilAsync(1).ConfigureAwait(true);
-        _limit = FilledLimit.Begin(_node, _censuses);
-        foreach (int stop in Scale([12, 32, 64], end))
+        NoteLimits();
+
+        int[] stops = Scale([12, 32, 64], end);
+        await RunUntilAsync(stops[0]).ConfigureAwait(true);
+        _rows.Observe(_runs, _censuses.Take);
+        _counts = new CountHistory([_node, .. _censuses.Last.Hosts], _censuses.Last.OwnGauges);
+        _counts.Read(_runs);
+        foreach (int stop in stops[1..])
         {
             await RunUntilAsync(stop).ConfigureAwait(true);
-            _rows.Observe(_runs, _censuses.Take);
-            (_counts ??= new CountHistory([_node, .. _censuses.Last.Hosts], _censuses.Last.OwnGauges)).Read(_runs);
+            _counts.Read(_runs);
+            Observe();
         }
     }
 
     // Runs the next interval. Returns null if another must follow.
     private async Task<MemoryGrowth?> TryFinishAsync(int end)
     {
-        Trial? trial = _trial =
-            _rows.Suspects.Count > 0 && IsLast(end, _rows.FindGrowth) ? new(_runs, end, _rows.Last) : null;
-        long start = Time.GetTimestamp();
-        await RunIntervalAsync(end).ConfigureAwait(true);
-        if (trial is null)
-            _rows.Observe(_runs, _censuses.Take);
+        bool needsTrial = _rows.Suspects.Count > 0 && IsLast(end, _rows.FindGrowth);
+        _trial = needsTrial ? new(_runs, end, _rows.Last) : null;
+        TimeSpan workTime = await RunIntervalAsync(end).ConfigureAwait(true);
+        if (!needsTrial)
+            Observe();
 
         // Only what may end in a failure is worth a long wait.
-        if (trial is not null || FindDrift(_rows.Suspects).BytesPerRun != 0)
+        if (needsTrial || FindDrift(_rows.Suspects).Exists)
         {
-            await _pause(s_lastPause).ConfigureAwait(true);
-            _rows.Observe(_runs, _censuses.Take);
-            _counts.Read(_runs);
+            await PauseAsync(s_lastPause).ConfigureAwait(true);
+            Observe();
         }
 
-        TypeHistory[] growing = Array.FindAll(_rows.FindGrowth(), type => trial?.Confirms(type) ?? !type.Key.IsShared);
-        IReadOnlySet<CensusKey> explaining = trial is null
-            ? _rows.Suspects
-            : growing.Select(type => type.Key).ToHashSet();
-        if (FindDrift(explaining).BytesPerRun != 0)
-        {
-            await _pause(Time.GetElapsedTime(start)).ConfigureAwait(true);
-            _counts.LeaveOutRestless(CountStops(end));
-        }
+        TypeHistory[] growing = Array.FindAll(_rows.FindGrowth(), IsCausedByTheWork);
+        IReadOnlySet<CensusKey> explaining = needsTrial ? growing.Select(type => type.Key).ToHashSet() : _rows.Suspects;
+        Drift drift = await ConfirmDriftAsync(explaining, workTime).ConfigureAwait(true);
+        return drift.Exists || AreRowsDecided(end, growing) ? Report(growing, drift) : null;
+    }
 
-        Drift drift = FindDrift(explaining);
-        bool isDecided = trial is null
-            ? _rows.Suspects.Count == 0 || _exactRuns is not null
-            : growing is [] || IsLast(end, () => growing);
-        return isDecided || drift.BytesPerRun != 0 ? Report(growing, drift) : null;
+    // Without a trial, what other tests can reach is never held against the work.
+    private bool IsCausedByTheWork(TypeHistory growing) => _trial?.Confirms(growing) ?? !growing.Key.IsShared;
+
+    private bool AreRowsDecided(int end, TypeHistory[] growing)
+    {
+        if (_trial is null)
+            return _rows.Suspects.Count == 0 || _exactRuns is not null;
+
+        // What the trial has put down to other tests may have used up the budget.
+        return growing is [] || IsLast(end, () => growing);
     }
 
     private bool IsLast(int end, Func<TypeHistory[]> findGrowth) =>
         _exactRuns is not null
-        || (end > FirstRuns && _budget.IsUsedUpBy(end, findGrowth().Sum(type => type.LastPaceIn(1))));
+        || (end > FirstRuns && Budget.IsUsedUpBy(end, findGrowth().Sum(type => type.LastPaceIn(1))));
 
-    private async Task RunIntervalAsync(int end)
+    /// <returns>The time without the pauses between its parts.</returns>
+    private async Task<TimeSpan> RunIntervalAsync(int end)
     {
-        long partStart = Time.GetTimestamp();
+        (TimeSpan workTime, TimeSpan partTime) = (default, default);
         foreach (int stop in CountStops(end)[1..].Union(_trial?.Stops ?? []).Order())
         {
+            (int before, long start) = (_runs, Time.GetTimestamp());
             await RunUntilAsync(stop).ConfigureAwait(true);
+            TimeSpan time = Time.GetElapsedTime(start);
+            (workTime, partTime) = (workTime + time, partTime + time);
             _counts.Read(_runs);
-            if (_trial?.Stops.Contains(stop) != true)
+
+            bool endsAPart = _trial is null ? _counts.HasMoved(before, _runs) : _trial.Stops.Contains(stop);
+            if (!endsAPart)
                 continue;
 
-            TimeSpan partTime = Time.GetElapsedTime(partStart);
-            _trial.Add(_censuses.Take());
-            await _pause(partTime).ConfigureAwait(true);
-            _trial.Add(_censuses.Take());
-            partStart = Time.GetTimestamp();
+            _trial?.Add(_censuses.Take());
+            await PauseAsync(partTime).ConfigureAwait(true);
+            _trial?.Add(_censuses.Take());
+            _counts.Read(_runs);
+            partTime = default;
         }
+
+        return workTime;
     }
 
     private async Task RunUntilAsync(int stop)
@@ -161,20 +182,50 @@ internal sealed class GrowthMeasurement
         for (; _runs < stop; _runs++)
         {
             long start = Time.GetTimestamp();
-            await (_work() ?? throw new InvalidOperationException("The work has returned no task.")).ConfigureAwait(
-                true
-            );
-            _budget.NoteRun(Time.GetElapsedTime(start));
+            Task run = _work() ?? throw new InvalidOperationException("The work has returned no task.");
+            await run.ConfigureAwait(true);
+            Budget.NoteRun(Time.GetElapsedTime(start));
             _turn?.NoteProgress();
         }
 
-        await _pause(s_briefPause).ConfigureAwait(true);
+        await PauseAsync(s_briefPause).ConfigureAwait(true);
     }
 
-    private Drift FindDrift(IReadOnlySet<CensusKey> growing) =>
-        Drift.Find(_counts, CountStops(_runs), _rows, growing) is var steady && steady.BytesPerRun != 0
-            ? steady
-            : _limit?.Find(_runs, _rows.Last) ?? steady;
+    private Task PauseAsync(TimeSpan time)
+    {
+        _turn?.NoteProgress();
+        return _pause(time);
+    }
+
+    private void NoteLimits()
+    {
+        if (FilledLimit.Begin(_node, _censuses, _runs) is { } limit)
+            _limits.Insert(0, limit);
+    }
+
+    private void Observe()
+    {
+        _rows.Observe(_runs, _censuses.Take);
+        _counts.Read(_runs);
+    }
+
+    private async Task<Drift> ConfirmDriftAsync(IReadOnlySet<CensusKey> growing, TimeSpan workTime)
+    {
+        if (FindDrift(growing) is { Exists: false } none)
+            return none;
+
+        TimeSpan wait = DriftWaitFactor * workTime;
+        await PauseAsync(wait < s_maxDriftWait ? wait : s_maxDriftWait).ConfigureAwait(true);
+        _counts.Read(_runs);
+        return FindDrift(growing);
+    }
+
+    private Drift FindDrift(IReadOnlySet<CensusKey> growing)
+    {
+        Drift steady = Drift.Find(_counts, CountStops(_runs), _rows, growing);
+        IEnumerable<Drift> stopped = _limits.Select(limit => limit.Find(_runs, _rows.Last)).OfType<Drift>();
+        return steady.Exists ? steady : stopped.FirstOrDefault(steady);
+    }
 
     private MemoryGrowth Report(TypeHistory[] growing, Drift drift)
     {

@@ -33,21 +33,30 @@ internal sealed class Trial(int start, int end, Census first)
             return true;
 
         // A leak can also come in rare steps, or lag behind the work. What other tests can reach needs more proof of that.
-        bool restsInPauses = Array.TrueForAll(parts, part => 8 * part.InPause <= Math.Max(0, part.InWork));
+        bool restsInPauses = Array.TrueForAll(parts, part => part.Rests);
+        if (growing.Key.IsShared)
+        {
+            bool isSpreadOut = GrowsInMostParts(parts) || growing.IsDoublingArray;
+            return restsInPauses && growing.IsEven && isSpreadOut;
+        }
+
+        bool growsInSteps = restsInPauses && (growing.IsEven || GrowsInMostParts(parts));
+        bool catchesUpInPauses = growing.IsLinear;
+        return growsInSteps || catchesUpInPauses;
+    }
+
+    private bool GrowsInMostParts(Part[] parts)
+    {
         double meanPace = (double)parts.Sum(part => part.InWork) / (end - start);
-        bool growsInMostParts = meanPace > 0 && parts.Count(part => part.Pace >= meanPace / 4) >= PartsThatMustAgree;
-        return growing.Key.IsShared
-            ? restsInPauses && growing.IsEven && (growsInMostParts || growing.IsDoublingArray)
-            : (restsInPauses && (growing.IsEven || growsInMostParts)) || growing.IsLinear;
+        return meanPace > 0 && parts.Count(part => part.Pace >= meanPace / 4) >= PartsThatMustAgree;
     }
 
     private static bool FollowsTheRuns(Part[] parts)
     {
         double median = parts.Select(part => part.Pace).Order().ElementAt(parts.Length / 2);
-        return median > 0 && parts.Count(Agrees) >= PartsThatMustAgree;
+        return median > 0 && parts.Count(part => HasTheMedianPace(part) && part.SlowsDown) >= PartsThatMustAgree;
 
-        bool Agrees(Part part) =>
-            Math.Abs(part.Pace - median) <= PaceTolerance * median && 2 * part.InPause <= part.InWork;
+        bool HasTheMedianPace(Part part) => Math.Abs(part.Pace - median) <= PaceTolerance * median;
     }
 
     private Part[] Read(CensusKey key, Func<CensusFigures, long> figure)
@@ -70,5 +79,9 @@ internal sealed class Trial(int start, int end, Census first)
     private readonly record struct Part(int Runs, long InWork, long InPause)
     {
         public double Pace => (double)(InWork - Math.Max(0, InPause)) / Runs;
+
+        public bool SlowsDown => 2 * InPause <= InWork;
+
+        public bool Rests => 8 * InPause <= Math.Max(0, InWork);
     }
 }
