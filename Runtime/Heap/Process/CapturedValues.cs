@@ -5,7 +5,8 @@ namespace MemTrace;
 
 /// <summary>Finds what the work of a growth test acts on. Not thread-safe.</summary>
 /// <remarks>
-/// A test's closure is a double, so the client or the service that it has captured would be a double's data. Those become roots.
+/// A test's closure is a double, so the client or the service that it has captured would be a double's data. Those become roots,
+/// and so does what the test's fixtures have.
 /// A list or a writer in which the test records something stays with the closure.
 /// </remarks>
 /// <param name="walk">The search. This marks nothing.</param>
@@ -52,11 +53,10 @@ internal sealed class CapturedValues(HeapWalker walk)
         if (_types.Of(value) is not { } type || IsRecording(value, type))
             return;
 
-        bool isClosure = HolderNames.IsGenerated(type.Type);
         if (value is Delegate callback && HolderNames.IsGenerated(owner.Type))
             OpenTarget(callback);
         if (type.Origin == Origin.Tests && (isThis || type.DoubleName is not null))
-            Open(value, type, isTest: isThis || isClosure);
+            Open(value, type, isTest: isThis || HolderNames.IsGenerated(type.Type) || TestDoubles.IsFixture(type.Type));
         else
             _found.Add(value);
     }

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace MemTrace;
 
 /// <summary>The last part of a growth test's walk: all that the process keeps, and that the test's own roots have not marked. Not thread-safe.</summary>
@@ -50,12 +52,19 @@ internal sealed class ProcessSearch : IReferenceVisitor
             _stages[(int)Stage.LeftOut].Enqueue(new(value, type, _leftOut) { IsMarked = isMarked });
     }
 
-    /// <summary>Takes what the links of an object lead to. The way to a list of the whole process says nothing about it, so that is a root.</summary>
-    public void AddNeighbors(object value, TypeFacts type, Region region, Arrival? arrival = null)
+    /// <summary>Takes the recordings and the links of an object whose fields are about to be read.</summary>
+    public void NoteEntry(object value, TypeFacts type, Region region, Arrival? arrival = null)
     {
+        foreach (FieldInfo field in type.Recordings)
+        {
+            if (field.GetValue(value) is { } recording && _walk.Mark(recording))
+                AddLeftOut(recording, isMarked: true);
+        }
+
         if (type.Links is [])
             return;
 
+        // The way to a list of the whole process says nothing about it, so that is a root.
         foreach ((object neighbor, string? row) in _neighbors.Collect(value, type))
         {
             if (row is null)
@@ -141,7 +150,7 @@ internal sealed class ProcessSearch : IReferenceVisitor
     private void Enter(Arrival arrival)
     {
         arrival.Region.Charge(arrival.Type.Tallied, arrival.Value, arrival.Type.Facts.BytesOf(arrival.Value));
-        AddNeighbors(arrival.Value, arrival.Type.Facts, arrival.Region, arrival);
+        NoteEntry(arrival.Value, arrival.Type.Facts, arrival.Region, arrival);
         if (Sought?.ContainsKey(arrival.Value) == true)
             Sought[arrival.Value] = arrival;
         if (arrival.Type.Facts.Reader is not null)

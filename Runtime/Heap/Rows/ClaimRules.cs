@@ -43,6 +43,8 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
         if (later is not { } place)
             return false;
 
+        if (place.Turn == Turn.Containers)
+            survey.FirstContainer ??= value;
         if (turns.HasBegun)
             RememberIfFirst(value, type.Facts, site, place);
         turns.Add(value, place, isMarked: true);

@@ -64,8 +64,8 @@ internal sealed class RowPass : IReferenceVisitor
                 AddField(root, _survey.Regions.Libraries);
         }
 
-        foreach (object root in lateRoots)
-            _turns.Add(root, new(Turn.Statics, _survey.Regions.Libraries), isMarked: false);
+        if (lateRoots is not [])
+            AddLateRoots(lateRoots);
         if (implied is null)
             RunTurns();
         else
@@ -139,6 +139,20 @@ internal sealed class RowPass : IReferenceVisitor
 
         foreach (object part in _survey.EntryCacheParts)
             _turns.Add(part, new(Turn.EntryCaches, _survey.Regions.Libraries), isMarked: false);
+    }
+
+    // Those can enter a host anywhere, and the field that happens to lead to its container would get all of its services.
+    private void AddLateRoots(object[] roots)
+    {
+        Region unnamed = _survey.Regions.Libraries;
+        if (Successor is not null && _survey.FirstContainer is { } container)
+        {
+            Region region = _survey.Regions.PartOf(unnamed, RegionKind.Container);
+            _turns.Add(container, new(Turn.FirstContainer, region), isMarked: false);
+        }
+
+        foreach (object root in roots)
+            _turns.Add(root, new(Turn.Statics, unnamed), isMarked: false);
     }
 
     private void AddStatics(StaticRoot statics)
@@ -266,7 +280,7 @@ internal sealed class RowPass : IReferenceVisitor
     {
         TypeFacts facts = type.Facts;
         TypeTally tally = _region.Charge(type, value, _walk.Enter(value, facts));
-        Successor?.AddNeighbors(value, facts, _region);
+        Successor?.NoteEntry(value, facts, _region);
         if (
             facts.BufferBytesOf(value, _parent) is > 0 and long bytes
             && _parent?.FixedBuffers?.Includes(_parentValue!, field) != true

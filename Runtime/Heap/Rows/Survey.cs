@@ -23,6 +23,9 @@ internal sealed class Survey
     /// <summary>Annotated caches, and the holders of the program that lie behind test doubles.</summary>
     public RegionStarts FirstHolders { get; } = new();
 
+    /// <summary>The first container that any pass has met.</summary>
+    public object? FirstContainer { get; set; }
+
     /// <summary>The entry caches and copies at which the passes have stopped.</summary>
     public ChunkedList<object> EntryCacheParts { get; } = [];
 

@@ -13,6 +13,9 @@ internal enum Turn
     /// <summary>The fields of annotated caches.</summary>
     Caches,
 
+    /// <summary>The container of the host that a growth test without roots acts on, as if the test had passed it.</summary>
+    FirstContainer,
+
     Fields,
 
     /// <summary>A container lists its services, so that none of them gets another.</summary>

@@ -38,6 +38,10 @@ internal static class TestDoubles
         "<Clone>$",
     ];
 
+    // ASP.NET Core's factory for tests keeps all that it has made, to dispose of it later. A test fails if these names change.
+    private const string HostFactory = "Microsoft.AspNetCore.Mvc.Testing.WebApplicationFactory`1";
+    private static readonly string[] s_recordingsOfHostFactory = ["_clients", "_derivedFactories"];
+
     /// <summary>The name by which a message calls the double, or null if the class is none.</summary>
     /// <remarks>A mock has only the fields of the class that it derives from, and its library's objects. Those are the doubles.</remarks>
     public static string? NameOf(Type type) =>
@@ -45,7 +49,7 @@ internal static class TestDoubles
         {
             _ when type.IsArray => null,
             Origin.Program when IsInMemoryTable(type) => HolderNames.OfClass(type),
-            Origin.Tests when !HolderNames.IsGenerated(type) && !ReplacesForeignType(type) => null,
+            Origin.Tests when !HolderNames.IsGenerated(type) && !ForeignTypesReplacedBy(type).Any() => null,
             _ => NameOfCodeIn(type),
         };
 
@@ -62,6 +66,15 @@ internal static class TestDoubles
     public static bool IsTestAsClosure(TypeFacts type, TypeFacts? parent) =>
         parent?.Role == ObjectRole.Delegate && type is { Origin: Origin.Tests, DoubleName: null };
 
+    /// <summary>Whether a class of the tests replaces nothing but types of the test framework, as one with <c>IAsyncLifetime</c> does.</summary>
+    public static bool IsFixture(Type type) =>
+        ForeignTypesReplacedBy(type).All(replaced => Assemblies.OriginOf(replaced) == Origin.TestLibrary);
+
+    /// <summary>Whether the field of a class that is no double only records what a test has done.</summary>
+    public static bool IsRecording(FieldInfo field) =>
+        s_recordingsOfHostFactory.Contains(field.Name)
+        && HeapLayout.DefinitionOf(field.DeclaringType!).FullName == HostFactory;
+
     /// <summary>Whether a field of a double belongs to a class of the program that it derives from.</summary>
     public static bool IsInheritedFromProgram(FieldInfo field) =>
         Assemblies.OriginOf(field.DeclaringType!) == Origin.Program && !IsInMemoryTable(field.DeclaringType!);
@@ -74,11 +87,12 @@ internal static class TestDoubles
     private static bool IsInMemoryTable(Type type) =>
         type is { Name: "InMemoryTable`1", Namespace: "Microsoft.EntityFrameworkCore.InMemory.Storage.Internal" };
 
-    private static bool ReplacesForeignType(Type type) =>
-        ObjectRoles
-            .Lineage(type)
-            .Where(one => Assemblies.OriginOf(one) == Origin.Tests)
-            .Any(one => ReplacedBy(one).Any(replaced => replaced.Assembly != one.Assembly && !IsCommon(replaced)));
+    private static IEnumerable<Type> ForeignTypesReplacedBy(Type type) =>
+        from one in ObjectRoles.Lineage(type)
+        where Assemblies.OriginOf(one) == Origin.Tests
+        from replaced in ReplacedBy(one)
+        where replaced.Assembly != one.Assembly && !IsCommon(replaced)
+        select replaced;
 
     // The interfaces that the class adds, and the classes whose members it overrides.
     private static IEnumerable<Type> ReplacedBy(Type type) =>

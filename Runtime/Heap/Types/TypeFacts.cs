@@ -40,6 +40,7 @@ internal sealed class TypeFacts : TypeLayout
         IndexArray = Array.Exists(ReferenceFields, IsBuckets) ? typeof(int[]) : KeyArrayOf(ReferenceFields);
         Ring = RingLayout.Of(type);
         Links = Neighbors.LinksOf(type);
+        Recordings = Array.FindAll(ReferenceFields, TestDoubles.IsRecording);
         FixedBuffers = FixedBuffers.Of(type, ReferenceFields);
 
         // The task of a suspended method stands for that method.
@@ -93,6 +94,9 @@ internal sealed class TypeFacts : TypeLayout
 
     /// <inheritdoc cref="Neighbors.LinksOf"/>
     public FollowedLink[] Links { get; } = [];
+
+    /// <summary>The fields whose values a growth test takes for a double's data.</summary>
+    public FieldInfo[] Recordings { get; } = [];
 
     /// <summary>For a type at which walks stop, the facts with which its objects can be read all the same.</summary>
     public TypeFacts Opened => _opened ??= new(Type, ObjectRole.Plain);
