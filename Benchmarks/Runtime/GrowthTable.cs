@@ -6,16 +6,17 @@ internal static class GrowthTable
     // A small heap is measured several times, because the clock is coarse.
     private const int ObjectsInARound = 1_000_000;
 
-    private static readonly Dictionary<string, (int Objects, Func<int, object> Create)> s_heaps = new()
-    {
-        ["`Dictionary` of arrays"] = (3_000_000, objects =>
-            Enumerable.Range(0, objects).ToDictionary(key => key, _ => new byte[24])
-        ),
-        ["Small lists"] = (3_000_000, objects =>
-            Enumerable.Range(0, objects / 2).Select(key => new List<int> { key }).ToArray()
-        ),
-        ["Lists of 900 types"] = (30_000, NewListsOfManyTypes),
-    };
+    public static Dictionary<string, (int Objects, Func<int, object> Create)> Heaps { get; } =
+        new()
+        {
+            ["`Dictionary` of arrays"] = (3_000_000, objects =>
+                Enumerable.Range(0, objects).ToDictionary(key => key, _ => new byte[24])
+            ),
+            ["Small lists"] = (3_000_000, objects =>
+                Enumerable.Range(0, objects / 2).Select(key => new List<int> { key }).ToArray()
+            ),
+            ["Lists of 900 types"] = (30_000, NewListsOfManyTypes),
+        };
 
     public static void Print()
     {
@@ -23,7 +24,7 @@ internal static class GrowthTable
             "| Heap | Objects | Recount, ms | Steady work ÷ a recount | A leak and a drift ÷ a recount |"
         );
         Console.WriteLine("|---|---:|---:|---:|---:|");
-        foreach ((string name, (int objects, Func<int, object> create)) in s_heaps)
+        foreach ((string name, (int objects, Func<int, object> create)) in Heaps)
         {
             var service = new Service(create(objects), []);
             Action<MemoryTrace>[] contenders =
@@ -35,7 +36,7 @@ internal static class GrowthTable
 
             // The first calls compile a reader for each type.
             Array.ForEach(contenders, contender => Time(contender, calls: 1));
-            int calls = Math.Clamp(ObjectsInARound / objects, 1, 5);
+            int calls = CallsInARound(objects);
             TimeSpan[][] rounds = Rounds.Run(contenders, contender => Time(contender, calls));
             Console.WriteLine(
                 $"| {name} | {objects:N0} | {rounds.Median(round => round[0].TotalMilliseconds):N0} "
@@ -43,6 +44,8 @@ internal static class GrowthTable
             );
         }
     }
+
+    public static int CallsInARound(int objects) => Math.Clamp(ObjectsInARound / objects, 1, 5);
 
     private static void MeasureFaults(MemoryTrace trace, Service service)
     {
@@ -74,13 +77,8 @@ internal static class GrowthTable
         ];
     }
 
-    private static TimeSpan Time(Action<MemoryTrace> contender, int calls)
-    {
-        TimeSpan start = Environment.CpuUsage.TotalTime;
-        for (int call = 0; call < calls; call++)
-            contender(new MemoryTrace("root"));
-        return (Environment.CpuUsage.TotalTime - start) / calls;
-    }
+    private static TimeSpan Time(Action<MemoryTrace> contender, int calls) =>
+        Rounds.CpuTimeOf(() => contender(new MemoryTrace("root")), calls);
 
     private sealed record Service(object Items, List<object> Leaked);
 }

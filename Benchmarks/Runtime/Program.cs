@@ -1,5 +1,15 @@
 using MemTrace.Benchmarks;
 
+switch (args)
+{
+    case ["release", string release]:
+        ReleaseTable.Print(release);
+        return 0;
+    case [ReleaseTable.GrowthCommand, string runtime]:
+        ReleaseTable.PrintGrowthTimes(runtime);
+        return 0;
+}
+
 const string OnRequest = "huge-walk";
 Dictionary<string, Action> tables = new()
 {

@@ -17,6 +17,15 @@ internal static class Rounds
                     })),
         ];
 
+    /// <summary>The mean processor time of the whole process for one call.</summary>
+    public static TimeSpan CpuTimeOf(Action action, int calls)
+    {
+        TimeSpan start = Environment.CpuUsage.TotalTime;
+        for (int call = 0; call < calls; call++)
+            action();
+        return (Environment.CpuUsage.TotalTime - start) / calls;
+    }
+
     public static double Median<T>(this T[] rounds, Func<T, double> select) =>
         rounds.Select(select).Order().ElementAt(rounds.Length / 2);
 
