@@ -3,6 +3,7 @@ using System.Reflection.Emit;
 using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Recounting;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Support;
 using Microsoft.EntityFrameworkCore;
 
 namespace MemTrace.Tests.Growth;
@@ -160,6 +161,40 @@ public sealed class ProcessTests : MeasuringTest
             Themes.AddPage();
             Root.Add(bytes);
         }
+    }
+
+    [Fact]
+    public void SeededArraysThatDouble_AreHeldAgainstTheWorkExactlyIfItFillsThem()
+    {
+        Assert.All(Enumerable.Range(0, LongTests.AreEnabled ? 8 : 2), seed =>
+        {
+            Themes.Reset();
+            (var time, bool leaks) = (new ManualTime(), seed % 4 == 0);
+            (TimeSpan run, TimeSpan next) = (TimeSpan.FromSeconds(1), TimeSpan.Zero);
+
+            // The other test keeps pace with the runs, so the array doubles once in each interval.
+            TimeSpan gap = run * (0.55 + 0.4 * new Random(seed).NextDouble());
+            Action work = () =>
+            {
+                Pass(run);
+                if (leaks)
+                    Themes.SubscribeAgain();
+            };
+
+            MemoryGrowth growth = new GrowthMeasurement(Root, runs: 128, roots: [], work) { Time = time }.Run(
+                work,
+                Pass
+            );
+
+            Assert.Equal(leaks ? ["Themes.Changed"] : [], growth.Holders.Select(row => row.Name));
+
+            // It ends in the middle of the trial, or the array would double twice there.
+            void Pass(TimeSpan span)
+            {
+                for (time.Now += span; !leaks && next <= time.Now && next < 120 * run; next += gap)
+                    Themes.SubscribeAgain();
+            }
+        });
     }
 
     private string[] RowsOf(Action work) => [.. Measure(work).Holders.Select(row => row.Name)];

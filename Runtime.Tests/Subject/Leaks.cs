@@ -17,6 +17,10 @@ public static class Themes
 
     public static void Subscribe() => Changed += new CartView().Repaint;
 
+    public static void SubscribeAgain() => Changed += Raise;
+
+    public static void Reset() => Changed = null;
+
     public static void Raise() => Changed?.Invoke();
 
     public static void AddPage() => s_pages.Add(new([new byte[100]]));

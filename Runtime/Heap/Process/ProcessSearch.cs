@@ -149,7 +149,10 @@ internal sealed class ProcessSearch : IReferenceVisitor
 
     private void Enter(Arrival arrival)
     {
-        arrival.Region.Charge(arrival.Type.Tallied, arrival.Value, arrival.Type.Facts.BytesOf(arrival.Value));
+        long bytes = arrival.Type.Facts.BytesOf(arrival.Value);
+        TypeTally tally = arrival.Region.Charge(arrival.Type.Tallied, arrival.Value, bytes);
+        if (arrival.Type.ElementBytes > 0)
+            tally.EmptyTailBytes += ArrayTail.EmptyBytesOf((Array)arrival.Value, arrival.Type.ElementBytes);
         NoteEntry(arrival.Value, arrival.Type.Facts, arrival.Region, arrival);
         if (Sought?.ContainsKey(arrival.Value) == true)
             Sought[arrival.Value] = arrival;

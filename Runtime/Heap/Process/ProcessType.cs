@@ -12,6 +12,7 @@ internal sealed class ProcessType
             facts.Role == ObjectRole.Stop && Stage is not null ? facts.Opened : facts,
             isSkipped: false
         );
+        ElementBytes = facts.Type.GetElementType() is { } element ? HeapLayout.OfField(element) : 0;
         Rows = RowsOf(facts);
         Regions = new Region?[Rows.Length];
     }
@@ -19,6 +20,9 @@ internal sealed class ProcessType
     public TypeFacts Facts => Tallied.Facts;
 
     public RowType Tallied { get; }
+
+    /// <summary>Zero unless it is an array.</summary>
+    public int ElementBytes { get; }
 
     /// <summary>When its objects are read. Null if they stay in the rest of the heap.</summary>
     public Stage? Stage { get; }

@@ -42,11 +42,13 @@ internal readonly record struct CensusKey(string Row, ObjectKind Type, bool IsSh
 /// <param name="Bytes">Their own heap bytes.</param>
 /// <param name="WatchedBytes">The part of those that is the content of buffers which only a watch counts.</param>
 /// <param name="SpareBytes">The unused capacity that the row's collections have in arrays of this type.</param>
+/// <param name="EmptyTailBytes">The zeros at the ends of those arrays that the test's own roots do not reach.</param>
 internal readonly record struct CensusFigures(
     long Count = 0,
     long Bytes = 0,
     long WatchedBytes = 0,
-    long SpareBytes = 0
+    long SpareBytes = 0,
+    long EmptyTailBytes = 0
 )
 {
     public long UsedBytes => Bytes - SpareBytes;
@@ -56,7 +58,8 @@ internal readonly record struct CensusFigures(
             left.Count + right.Count,
             left.Bytes + right.Bytes,
             left.WatchedBytes + right.WatchedBytes,
-            left.SpareBytes + right.SpareBytes
+            left.SpareBytes + right.SpareBytes,
+            left.EmptyTailBytes + right.EmptyTailBytes
         );
 }
 

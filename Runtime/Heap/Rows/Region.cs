@@ -68,7 +68,10 @@ internal sealed class Region(string? name, Region? parent, RegionKind kind)
     {
         _buffers = _smallArrays = default;
         foreach (TypeTally tally in Tallies)
-            (tally.Count, tally.Bytes, tally.WatchedBytes, tally.SpareBytes, tally.Sample) = (0, 0, 0, 0, null);
+        {
+            (tally.Count, tally.Bytes, tally.WatchedBytes) = (0, 0, 0);
+            (tally.SpareBytes, tally.EmptyTailBytes, tally.Sample) = (0, 0, null);
+        }
     }
 
     private TypeTally TallyOf(RowType type)
@@ -95,6 +98,9 @@ internal sealed class TypeTally(Region region, TypeFacts type)
 
     /// <summary>The <see cref="SpareCapacity"/> of these objects. Only a census reads it.</summary>
     public long SpareBytes { get; set; }
+
+    /// <summary>The <see cref="ArrayTail"/> of these arrays. Only a <see cref="ProcessSearch"/> reads it.</summary>
+    public long EmptyTailBytes { get; set; }
 
     /// <summary>Null unless the type <see cref="RowType.IsSampled"/>.</summary>
     public ObjectSample? Sample { get; set; }

@@ -56,7 +56,10 @@ internal static class RowBuilder
             foreach (TypeTally tally in region.Tallies.Where(tally => tally.Count > 0))
             {
                 var key = new CensusKey(label.Name, tally.Type.Kind, region.IsShared);
-                census.Add(key, new(tally.Count, tally.Bytes, tally.WatchedBytes));
+                census.Add(
+                    key,
+                    new(tally.Count, tally.Bytes, tally.WatchedBytes, EmptyTailBytes: tally.EmptyTailBytes)
+                );
                 if (tally.SpareBytes > 0)
                     census.Add(
                         key with

@@ -29,21 +29,22 @@ internal sealed class Trial(int start, int end, Census first)
     public bool Confirms(TypeHistory growing)
     {
         Part[] parts = Read(growing.Key, growing.PilesUp ? figures => figures.Count : figures => figures.UsedBytes);
-        if (FollowsTheRuns(parts))
+        if (FollowsTheRuns(parts) || FillsWithTheRuns(growing))
             return true;
 
         // A leak can also come in rare steps, or lag behind the work. What other tests can reach needs more proof of that.
         bool restsInPauses = Array.TrueForAll(parts, part => part.Rests);
         if (growing.Key.IsShared)
-        {
-            bool isSpreadOut = GrowsInMostParts(parts) || growing.IsDoublingArray;
-            return restsInPauses && growing.IsEven && isSpreadOut;
-        }
+            return restsInPauses && growing.IsEven && GrowsInMostParts(parts);
 
         bool growsInSteps = restsInPauses && (growing.IsEven || GrowsInMostParts(parts));
         bool catchesUpInPauses = growing.IsLinear;
         return growsInSteps || catchesUpInPauses;
     }
+
+    // An array that doubles takes one step in a trial. If another test fills it, that step can still fall into a part.
+    private bool FillsWithTheRuns(TypeHistory growing) =>
+        growing.IsDoublingArray && FollowsTheRuns(Read(growing.Key, figures => figures.Bytes - figures.EmptyTailBytes));
 
     private bool GrowsInMostParts(Part[] parts)
     {
