@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Holders.States;
 using Microsoft.CodeAnalysis;
@@ -8,9 +9,14 @@ namespace MemTrace.Analyzers.Findings.Accepting;
 /// <summary>Tells what the user has accepted, with a suppression or with a baseline entry for a <see cref="MemberPart"/>. Thread-safe.</summary>
 internal sealed class Acceptances
 {
+    /// <summary>Each project that follows a compilation asks about the same places in it.</summary>
+    private static readonly ConditionalWeakTable<
+        Compilation,
+        ConcurrentDictionary<(string Rule, Location Place), bool>
+    > s_isSuppressed = new();
+
     private readonly LinkedProjects _projects;
     private readonly ILookup<Compilation?, Location> _holdersIn;
-    private readonly ConcurrentDictionary<(string Rule, Location Place), bool> _isSuppressed = new();
     private readonly HashSet<(Compilation? Project, CompiledEntry Entry)> _ofParts = [];
     private readonly Dictionary<Compilation, Allowances> _allowances = [];
 
@@ -77,17 +83,18 @@ internal sealed class Acceptances
     /// <summary>Whether the compiler hides a diagnostic there.</summary>
     public bool IsSuppressed(DiagnosticDescriptor rule, Location location)
     {
-        if (_isSuppressed.TryGetValue((rule.Id, location), out var known))
-            return known;
         if (OwnerOf(location) is not { } owner)
             return false;
+        var answers = s_isSuppressed.GetOrCreateValue(owner);
+        if (answers.TryGetValue((rule.Id, location), out var known))
+            return known;
 
         // Roslyn reads the whole baseline for each question, so the first one is about all holders of the project.
         var holders = rule.Id == Descriptors.MT1010UncountedHolder.Id ? _holdersIn[owner] : [];
-        var places = holders.Where(place => !_isSuppressed.ContainsKey((rule.Id, place))).Union([location]).ToList();
+        var places = holders.Where(place => !answers.ContainsKey((rule.Id, place))).Union([location]).ToList();
         var suppressed = ProjectDiagnostics.SuppressedInSource(rule, places, owner);
         foreach (var place in places)
-            _isSuppressed[(rule.Id, place)] = suppressed.Contains(place);
+            answers[(rule.Id, place)] = suppressed.Contains(place);
         return suppressed.Contains(location);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using MemTrace.Analyzers.Contracts;
 using Microsoft.CodeAnalysis;
 
@@ -7,21 +8,25 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// <summary>Applies the annotation files of linked projects to each other.</summary>
 internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, CancellationToken cancellationToken)
 {
+    /// <summary>Each project that follows a compilation asks again, and mostly adds no lines of its own.</summary>
+    private static readonly ConditionalWeakTable<Compilation, StrongBox<Applied?>> s_latest = new();
+
     /// <summary>A file is resolved only in its own project. In another one, a short name could mean another type.</summary>
     private readonly Dictionary<LinkedProject, ProjectAnnotations> _own = projects.ToDictionary(
         project => project,
         project => Resolve(project, cancellationToken)
     );
 
-    public MemoryContracts? ContractsOf(LinkedProject project) =>
-        MemoryContracts.TryCreate(
-            project.Compilation,
-            _own[project] with
-            {
-                Targets = [.. TargetsIn(project)],
-            },
-            cancellationToken
-        );
+    public MemoryContracts? ContractsOf(LinkedProject project)
+    {
+        var annotations = _own[project] with { Targets = [.. TargetsIn(project)] };
+        var latest = s_latest.GetOrCreateValue(project.Compilation);
+        if (latest.Value is { } known && known.Targets.SequenceEqual(annotations.Targets))
+            return known.Contracts;
+        var contracts = MemoryContracts.TryCreate(project.Compilation, annotations, cancellationToken);
+        latest.Value = new(annotations.Targets, contracts);
+        return contracts;
+    }
 
     /// <summary>False if a source of cached bytes is annotated only in a file that the project's own build does not read.</summary>
     public bool OwnBuildKnowsAllSources(LinkedProject project)
@@ -61,4 +66,6 @@ internal sealed class LinkedAnnotations(ImmutableArray<LinkedProject> projects, 
             SymbolEqualityComparer.Default.Equals(assembly, project.Compilation.Assembly)
             || project.Compilation.GetMetadataReference(assembly) is not null;
     }
+
+    private sealed record Applied(ImmutableArray<AnnotationTarget> Targets, MemoryContracts? Contracts);
 }
