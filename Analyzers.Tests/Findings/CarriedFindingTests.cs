@@ -111,6 +111,22 @@ public sealed class CarriedFindingTests
         editor.AssertEqualsFreshRun();
     }
 
+    [Theory]
+    [InlineData("class User { void Run(Sender sender) => sender.Other(1); }", true)]
+    [InlineData("class User { void Other(int count) => Other(count); }", false)]
+    [InlineData(
+        "static class User { static void Other(this Sender sender, int count) => sender.Other(count); }",
+        false
+    )]
+    public void NewName_RunsNoEngine_IfItBreaksAnotherFile(string otherFile, bool isBroken)
+    {
+        var editor = new TypingSession(Source, otherFile: otherFile);
+
+        editor.Replace("void Other(", "void Others(");
+
+        Assert.Equal((!isBroken, isBroken), (editor.Compiles, editor.IsCarried));
+    }
+
     [Fact]
     public void MovedPragma_GetsItsOwnAnalysis()
     {

@@ -19,9 +19,11 @@ internal sealed class TypingSession
     private readonly SnapshotAnalyses _snapshots = new(capacity: 1);
     private readonly AnalyzerOptions _options;
 
-    public TypingSession(string source, AnalyzerOptions? options = null)
+    public TypingSession(string source, AnalyzerOptions? options = null, string? otherFile = null)
     {
         (Project, File) = TestCompilation.Create(source);
+        if (otherFile is not null)
+            Project = Project.AddSyntaxTrees(TestCompilation.Create(otherFile, "/Other.cs").Tree);
         _options = options ?? new([]);
         Ask();
     }

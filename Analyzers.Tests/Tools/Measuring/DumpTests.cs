@@ -141,6 +141,7 @@ public sealed partial class DumpTests
             {
                 class RootTrace { public MemoryTrace Trace { get; } = new("app"); }
                 class HolderReader { public MemoryTrace _own = new("holders"); }
+                interface IPages { [LendsMemory] byte[] Get(); }
             }
             """;
         using var program = new TestProgram(Host);

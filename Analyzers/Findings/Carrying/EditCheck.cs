@@ -79,11 +79,17 @@ internal sealed class EditCheck(FileVersion before, FileVersion after)
             .Where(member => member.Span.OverlapsWith(_removed[0]) || IsInside(member))
             .ToList();
         return touched.Count <= 1
-            && (after.SyntaxErrors > before.SyntaxErrors || after.Errors > before.Errors)
+            && (after.SyntaxErrors > before.SyntaxErrors || RenamesWhatOtherFilesUse() || after.Errors > before.Errors)
             && !touched.Exists(before.HasErrorsIn);
 
         bool IsInside(SyntaxNode member) => member.SpanStart < _removed[0].Start && _removed[0].End < member.Span.End;
     }
+
+    private bool RenamesWhatOtherFilesUse() =>
+        before.Root.FindToken(_removed[0].Start) is var name
+        && name.Span == _removed[0]
+        && before.UseInAnotherFile(name) is { } use
+        && after.IsUnresolved(use);
 
     private bool NoteHalfTyped(SyntaxNode old, SyntaxNode now)
     {
