@@ -128,6 +128,8 @@ internal sealed class FindingList
     {
         if (rule == Descriptors.MT1011UncountedCollection)
             return ListsCollections ? _collections.Get(cancellation).In(file, cancellation) : [];
+
+        // The paths have no such finding, so they need not run for it.
         if (rule == Descriptors.MT1010UncountedHolder)
             return [];
         if (rule == Descriptors.MT5002AnalysisStopped)

@@ -16,13 +16,13 @@ internal sealed class EditedFile(SyntaxTree before, List<TextSpan> removed, Synt
 
     /// <summary>Whether the same tokens come before an old one and a new one.</summary>
     public bool AreSame(SyntaxToken old, SyntaxToken now) =>
-        CountBefore(old.SpanStart, _old.Value) == CountBefore(now.SpanStart, _now.Value);
+        Tokens.CountBefore(old.SpanStart, _old.Value) == Tokens.CountBefore(now.SpanStart, _now.Value);
 
     /// <summary>The new place of some old code. An end that is gone moves to the end of what stands in its place, which may be nothing.</summary>
     public Location Move(TextSpan code)
     {
         var (old, now) = (_old.Value, _now.Value);
-        var (first, next) = (CountBefore(code.Start, old), CountBefore(code.End, old));
+        var (first, next) = (Tokens.CountBefore(code.Start, old), Tokens.CountBefore(code.End, old));
         var start = first < old.Length && old[first].Start == code.Start ? now[first].Start : Gap(first).Start;
         var end = next > 0 && old[next - 1].End == code.End ? now[next - 1].End : Gap(next).End;
         return Location.Create(after, TextSpan.FromBounds(Math.Min(start, end), end));
@@ -32,7 +32,7 @@ internal sealed class EditedFile(SyntaxTree before, List<TextSpan> removed, Synt
         {
             var previous = token == 0 ? 0 : now[token - 1].End;
             return added
-                .Where(span => span.Start >= previous && CountBefore(span.Start, now) == token)
+                .Where(span => span.Start >= previous && Tokens.CountBefore(span.Start, now) == token)
                 .DefaultIfEmpty(new(previous, 0))
                 .First();
         }
@@ -40,6 +40,4 @@ internal sealed class EditedFile(SyntaxTree before, List<TextSpan> removed, Synt
 
     private static TextSpan[] SpansOutside(List<TextSpan> spans, SyntaxTree file) =>
         [.. Tokens.Outside(spans, file.GetRoot()).Select(token => token.Span)];
-
-    private static int CountBefore(int position, TextSpan[] tokens) => ~Array.BinarySearch(tokens, new(position, 0));
 }

@@ -9,12 +9,19 @@ internal static class Tokens
     public static bool AreAlike(SyntaxToken one, SyntaxToken other) =>
         one.RawKind == other.RawKind && one.Text == other.Text;
 
-    /// <summary>The tokens that are written in the code, and in none of the spans.</summary>
-    public static List<SyntaxToken> Outside(List<TextSpan> spans, SyntaxNode code) =>
-        [
-            .. code.DescendantTokens()
-                .Where(token => !token.Span.IsEmpty && !spans.Exists(span => span.Contains(token.Span))),
-        ];
+    /// <summary>The tokens that are written in the code, and in none of the spans. Those do not overlap.</summary>
+    public static List<SyntaxToken> Outside(List<TextSpan> spans, SyntaxNode code)
+    {
+        TextSpan[] sorted = [.. spans.OrderBy(span => span)];
+        return [.. code.DescendantTokens().Where(token => !token.Span.IsEmpty && !IsInside(token.Span))];
+
+        bool IsInside(TextSpan token) =>
+            CountBefore(token.Start + 1, sorted) is > 0 and var count && sorted[count - 1].Contains(token);
+    }
+
+    /// <summary>The number of sorted spans that start before a position.</summary>
+    public static int CountBefore(int position, TextSpan[] spans) =>
+        Array.BinarySearch(spans, new(position, 0)) is var index && index < 0 ? ~index : index;
 
     /// <summary>The tokens from the first difference to the last, in each version.</summary>
     public static (TextSpan Removed, TextSpan Added) Difference(SyntaxNode before, SyntaxNode after)
