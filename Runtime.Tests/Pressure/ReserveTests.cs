@@ -1,3 +1,4 @@
+using MemTrace.Tests.Support;
 using static MemTrace.Tests.Pressure.EndpointKind;
 
 namespace MemTrace.Tests.Pressure;
@@ -180,6 +181,64 @@ public sealed class ReserveTests
     }
 
     [Fact]
+    public void FirstRequest_NeverRunsWhileFreeMemoryFillsTheLimit_AndReturningThatIsPaced()
+    {
+        const int DecommitMilliseconds = 100;
+        for (int seed = 0; seed < 50; seed++)
+        {
+            var random = new Random(seed);
+            _host = new() { Heap = { WorkingBytes = 20_000_000 } };
+            _host.Fill(percent: random.Next(85, 90));
+            SimulatedHeap heap = _host.Heap;
+            heap.Committed = () => _host.Now += heap.CommittedBytes == heap.LiveBytes ? DecommitMilliseconds : 0;
+            int served = 0;
+
+            for (int id = 0; id < 100; id++, _host.Now += random.Next(200))
+            {
+                heap.AddGarbage(random.NextInt64(1, LimitBytes - heap.Bytes));
+                heap.CollectByItself(isFull: false);
+                if (_host.Send(new(OnlyAllocates, 100)) == 0)
+                    continue;
+
+                served++;
+                Assert.True(LimitBytes - heap.CommittedBytes > 11_000_000, $"Seed {seed}, request {id}");
+            }
+
+            int decommits = heap.Requested.Count(kind => kind == CollectionKind.Decommitting);
+
+            // The reserve and the limit each take at most a fifth of the time.
+            Assert.InRange(decommits, 1, 2 + 2 * _host.Now / (5 * DecommitMilliseconds));
+            Assert.InRange(served, 10, 99);
+        }
+    }
+
+    [Fact]
+    public void FirstRequests_AreServed_AfterOneCollectionHasFoundNoFreeMemoryToReturn()
+    {
+        _host.Heap.WorkingBytes = 40_000_000;
+        _host.Fill(percent: 86);
+
+        int served = Enumerable.Range(0, 10).Sum(_ => _host.Send(new(OnlyAllocates, 100)));
+
+        Assert.Equal((10, 1), (served, _host.Heap.Requested.Count(kind => kind == CollectionKind.Decommitting)));
+    }
+
+    [Fact]
+    public void CollectionThatEndsAShortage_ReturnsFreeMemory()
+    {
+        _host.Heap.WorkingBytes = 20_000_000;
+        _host.Heap.AddGarbage(125_000_000);
+        _host.Fill(percent: 86);
+        Assert.NotNull(_host.Pressure.Admission.Shortage);
+        _host.Heap.Drop(8_000_000);
+        _host.Now += 1000;
+
+        Assert.True(_host.Pressure.Admission.HasRoom());
+
+        Assert.Equal(_host.Heap.LiveBytes, _host.Heap.CommittedBytes);
+    }
+
+    [Fact]
     public void LimitThatTheUserHasSet_StaysStrict_AlsoInAFullHeap()
     {
         _host.Fill(percent: 91);
@@ -190,6 +249,36 @@ public sealed class ReserveTests
 
         Assert.Equal(0, _host.Send(_read, 100));
         Assert.Equal(MemoryMeasureKind.Trace, _host.Pressure.Admission.LastRefusal?.Limit.Kind);
+    }
+
+    [Fact]
+    public void Shortage_CountsItsOwnRequests_AndNoneThatALimitOfTheUserHasRefusedBefore()
+    {
+        Admission admission = _host.Pressure.Admission;
+        Assert.Null(admission.LastRefusal);
+        _host.Root.Add(101);
+        _host.Root.LimitBytes = 100;
+        _host.Pressure.Check();
+        Assert.Equal((0, null), (_host.Send(_read, 5), admission.Shortage));
+        _host.Root.LimitBytes = null;
+        _host.Fill(percent: 91);
+
+        _host.Send(_read, 3);
+        _host.Begin(_read, inputBytes: null);
+
+        Assert.Equal((3L, 1L), admission.Shortage?.Requests);
+    }
+
+    [Fact]
+    public void WithoutMemoryToReadTheHeap_ItIsNear_AndNothingIsLent()
+    {
+        _host.Fill(percent: 91);
+        Assert.Equal(1, _host.Send(_read));
+
+        _host.Heap.ReadFailure = new InsufficientMemoryException();
+        _host.Heap.CollectByItself(isFull: false);
+
+        Assert.Equal((true, 0), (_host.Pressure.Admission.IsNear(), _host.Send(_read)));
     }
 
     [Fact]

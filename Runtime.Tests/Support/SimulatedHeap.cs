@@ -54,6 +54,9 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     /// <summary>Called when <see cref="CommittedBytes"/> has changed.</summary>
     public Action? Committed { get; set; }
 
+    /// <summary>What <see cref="Read"/> throws, if anything.</summary>
+    public Exception? ReadFailure { get; set; }
+
     public void Keep(long bytes) => Allocate(bytes, ref _youngLive);
 
     public void AddGarbage(long bytes) => Allocate(bytes, ref _youngGarbage);
@@ -68,6 +71,8 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 
     public HeapFigures Read()
     {
+        if (ReadFailure is not null)
+            throw ReadFailure;
         if (Interlocked.Exchange(ref _garbageAtNextRead, 0) is > 0 and long garbage)
             AddGarbage(garbage);
         return new(Bytes, _leftBytes ?? Bytes, _leftOldBytes, CommittedBytes, limitBytes)

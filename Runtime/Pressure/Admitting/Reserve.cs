@@ -25,7 +25,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
     private const int FirstRequestMilliseconds = 1000;
     private const int AccountToFirstRequestRatio = 8;
 
-    // Its full collections take at most a fifth of the time.
+    // Each kind of its full collections takes at most a fifth of the time.
     private const int PauseToWorkRatio = 4;
 
     private readonly Lock _lock = new();
@@ -42,7 +42,11 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
     private long _unpaidBytes;
 
     private long _nextFullCollectionAt = long.MinValue;
+    private long _nextDecommitAt = long.MinValue;
     private long _nextFirstRequestAt = long.MinValue;
+
+    // The last collection that it has started to return free memory.
+    private long _decommittingCollection = -1;
 
     public bool IsTrusted(EndpointUsage endpoint) =>
         _borrowers.TryGetValue(endpoint, out Borrower? borrower) && borrower.IsTrusted;
@@ -95,7 +99,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
             loan = Offer(borrower, endpoint, inputBytes) is { } second && IsCovered(second) ? second : null;
         }
 
-        if (loan is null)
+        if (loan is null || (loan.Account == _ledger.First && !TryMakeRoomToCommit()))
             return null;
 
         borrower.RunningRequests++;
@@ -122,6 +126,18 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
 
     // A reading has counted on the room that such a request may take.
     private bool MayRiskFirstRequest(long now) => now >= _nextFirstRequestAt && !_heap.IsBeingRead;
+
+    // A first request may allocate a large array.
+    private bool TryMakeRoomToCommit()
+    {
+        if (!HeapLimit.LacksRoomToCommit(_heap) || _heap.Collections == _decommittingCollection)
+            return true;
+        if (!TryCollectPaced(CollectionKind.Decommitting, ref _nextDecommitAt))
+            return false;
+
+        _decommittingCollection = _heap.Collections;
+        return true;
+    }
 
     private (Account Account, long Bytes) ChooseAccount(Borrower borrower, EndpointUsage endpoint)
     {
@@ -177,20 +193,27 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
 
     private void CollectFully()
     {
-        long startedAt = collector.Clock();
         bool isOpen = _unpaidBytes > 0 || _ledger.Unexplained.LeftBytes <= 0;
-        if (!isOpen || startedAt < _nextFullCollectionAt || _heap.IsBeingRead)
+        if (!isOpen || _heap.IsBeingRead || !TryCollectPaced(CollectionKind.Blocking, ref _nextFullCollectionAt))
             return;
 
-        bool hasCollected = collector.TryCollect(CollectionKind.Blocking);
-        long now = collector.Clock();
-        _nextFullCollectionAt = now + PauseToWorkRatio * (now - startedAt);
         JudgeNewCollection();
-        if (hasCollected && _unpaidBytes > 0)
+        if (_unpaidBytes > 0)
         {
-            _ledger.Charge(ReadLiveBytes(_heap), now);
+            _ledger.Charge(ReadLiveBytes(_heap), collector.Clock());
             _unpaidBytes = 0;
         }
+    }
+
+    private bool TryCollectPaced(CollectionKind kind, ref long dueAt)
+    {
+        long startedAt = collector.Clock();
+        if (startedAt < dueAt || !collector.TryCollect(kind))
+            return false;
+
+        long now = collector.Clock();
+        dueAt = now + PauseToWorkRatio * (now - startedAt);
+        return true;
     }
 
     private void JudgeNewCollection()

@@ -12,11 +12,19 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
     // Any heap that is swept has some gaps, which the collector fills again. To compact for those would cost a healthy server dearly.
     private const int LimitToUsualGapsRatio = 20;
 
+    // In a small heap, this is what the stop line of a reserve leaves.
+    private const double UncommittedShareOfWorkingBytes = 0.6;
+
     public override bool ShowsEvictedBytes => true;
 
     public override bool IsEnforced => optionBytes is null;
 
     protected override bool RestsOnACount => false;
+
+    /// <summary>Whether a large array can fail. It needs new memory, although the collector may keep many free regions committed.</summary>
+    public static bool LacksRoomToCommit(IHeap heap) =>
+        heap.Read() is var figures
+        && figures.LimitBytes - figures.CommittedBytes < UncommittedShareOfWorkingBytes * heap.WorkingBytes;
 
     // Other threads may have filled the room with new garbage already. The kept bytes alone can be those of an earlier collection.
     public override Usage ReadAfterCollection(long allocatedBefore)
@@ -34,9 +42,9 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         if (!ReachesCeiling(heap))
             return isAfterEviction ? [Background] : [Generation0, Generation1, Background];
 
-        return isAfterEviction
-            ? [Decommitting]
-            : [Generation0, Generation1, HasLargeGaps(heap) ? Decommitting : Blocking];
+        // A collection that ends a shortage lets in all the requests that were refused.
+        bool mustDecommit = HasLargeGaps(heap) || (IsShort && LacksRoomToCommit(Heap));
+        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, mustDecommit ? Decommitting : Blocking];
     }
 
     protected override Usage ReadUsage()
