@@ -24,6 +24,43 @@ public sealed class FullHostTests : SimulatedHostTest
     }
 
     [Theory]
+    [InlineData("POST", 30_000, "POST", 100)]
+    [InlineData("POST", 1000, "POST", 100)]
+    [InlineData("POST", 30_000, "POST", 1000)]
+    [InlineData("POST", 0, "GET", 0)]
+    [InlineData("PUT", 100, "DELETE", 100)]
+    public async Task RouteOfProducersAndConsumers_ServesTheConsumers_IfTheirMethodOrBodyDiffers(
+        string producerMethod,
+        int producerBytes,
+        string consumerMethod,
+        int consumerBytes
+    )
+    {
+        await StartGuardedAsync(app => app.Map("/queue", (bool keeps) => Allocate(keeps)));
+        Fill(percent: 80);
+        for (int request = 0; request < 2; request++)
+            await SendAsync(producerMethod, producerBytes, keeps: true);
+        Fill(percent: 91);
+
+        for (int request = 0; request < 50; request++)
+            Assert.Equal(
+                (HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable),
+                (
+                    await SendAsync(consumerMethod, consumerBytes, keeps: false),
+                    await SendAsync(producerMethod, producerBytes, keeps: true)
+                )
+            );
+
+        async Task<HttpStatusCode> SendAsync(string method, int bytes, bool keeps)
+        {
+            using var request = new HttpRequestMessage(new(method), $"/queue?keeps={keeps}");
+            request.Content = new ByteArrayContent(new byte[bytes]);
+            using HttpResponseMessage response = await Http.SendAsync(request, Token);
+            return response.StatusCode;
+        }
+    }
+
+    [Theory]
     [InlineData(100, HttpStatusCode.OK)]
     [InlineData(100_000, HttpStatusCode.ServiceUnavailable)]
     public async Task BodyWithoutALength_IsServedWhole_IfItIsShort(int length, HttpStatusCode status)

@@ -23,8 +23,8 @@ public abstract class SimulatedHostTest : HostTest
             app.UseMemTrace();
             map?.Invoke(app);
             app.MapMemTrace();
-            app.MapGet("/read", () => Allocate(Heap.AddGarbage, 10_000));
-            app.MapGet("/keep", () => Allocate(Heap.Keep, 40_000_000));
+            app.MapGet("/read", () => Allocate(keeps: false));
+            app.MapGet("/keep", () => Allocate(keeps: true));
         });
 
     /// <summary>Brings the live heap to this share of its limit, and checks.</summary>
@@ -43,9 +43,14 @@ public abstract class SimulatedHostTest : HostTest
         return response.StatusCode;
     }
 
-    private void Allocate(Action<long> allocate, long bytes)
+    /// <summary>Does the work of a request, which keeps 40 MB or drops 10 kB.</summary>
+    protected void Allocate(bool keeps)
     {
-        allocate(bytes);
+        long bytes = keeps ? 40_000_000 : 10_000;
+        if (keeps)
+            Heap.Keep(bytes);
+        else
+            Heap.AddGarbage(bytes);
         Heap.AllocatedByThread += bytes;
     }
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
 
 namespace MemTrace.Hosting;
@@ -14,10 +13,7 @@ internal sealed class AdmissionMiddleware(
 {
     private const string RetryAfterSeconds = "1";
 
-    private readonly ConditionalWeakTable<Endpoint, EndpointUsage> _endpoints = [];
-
-    // Before routing, all requests look alike.
-    private readonly EndpointUsage _unrouted = new();
+    private readonly UsageTable _usages = new();
 
     public Task InvokeAsync(HttpContext context) =>
         admission.IsKnownToBeFar && !RequestInput.IsWebSocket(context) ? next(context) : Decide(context);
@@ -51,7 +47,7 @@ internal sealed class AdmissionMiddleware(
 
     private Task Admit(HttpContext context, long? inputBytes)
     {
-        EndpointUsage usage = context.GetEndpoint() is { } endpoint ? _endpoints.GetOrCreateValue(endpoint) : _unrouted;
+        EndpointUsage usage = _usages.GetOrAdd(context);
         if (!admission.TryAdmit(usage, inputBytes, out Loan? loan))
             return Refuse(context);
 
