@@ -161,9 +161,12 @@ public sealed class FullHostTests : SimulatedHostTest
     }
 
     [Theory, OwnProcess]
-    [InlineData(false, "HoldersUnknown")]
+    [InlineData(false, "HoldersUnknown LargestHolders")]
     [InlineData(true, "LargestHolders")]
-    public async Task ReadingForTheLog_GivesUp_BeforeItCausesRefusals(bool isRefusing, string logged)
+    public async Task ReadingForTheLog_GivesUpBeforeItCausesRefusals_AndIsRepeatedInAFullHeap(
+        bool isRefusing,
+        string logged
+    )
     {
         Builder.Services.AddSingleton(Enumerable.Range(0, 200_000).Select(_ => new object()).ToList());
         await StartGuardedAsync();
@@ -174,10 +177,14 @@ public sealed class FullHostTests : SimulatedHostTest
         HolderLog log = App.Services.GetRequiredService<HolderLog>();
 
         log.Request(isRefusing);
-        for (int check = 0; check < 3; check++)
+        for (int check = 0; check < 10; check++)
+            log.LogIfRequested();
+        Fill(percent: 91);
+        for (int check = 0; check < 10; check++)
             log.LogIfRequested();
 
-        Assert.Equal(logged, App.Services.GetFakeLogCollector().LatestRecord.Id.Name);
+        IEnumerable<string?> events = App.Services.GetFakeLogCollector().GetSnapshot().Select(line => line.Id.Name);
+        Assert.Equal(logged.Split(' '), events.Where(name => name is "HoldersUnknown" or "LargestHolders"));
     }
 
     [Fact]

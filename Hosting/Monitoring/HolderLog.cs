@@ -13,12 +13,17 @@ internal sealed class HolderLog(HolderReader reader, MemoryPressure pressure, Gu
     private int _readingsLeft;
     private bool _isRefusing;
 
+    // The last reading was cut short to spare the requests. It is repeated when they have no room anyway.
+    private bool _awaitsFullHeap;
+
     /// <param name="isRefusing">Whether the host refuses requests already. If not, the reading must not make it.</param>
     public void Request(bool isRefusing) =>
         (_readingsLeft, _isRefusing) = (MaxReadings, isRefusing || (_isRefusing && _readingsLeft > 0));
 
     public void LogIfRequested()
     {
+        if (_awaitsFullHeap && _readingsLeft == 0 && pressure.Admission.ReadSpareBytes() <= 0)
+            Request(isRefusing: true);
         if (_readingsLeft == 0)
             return;
 
@@ -29,7 +34,7 @@ internal sealed class HolderLog(HolderReader reader, MemoryPressure pressure, Gu
         if (reading is { IsIncomplete: true } && !isLast)
             return;
 
-        _readingsLeft = 0;
+        (_readingsLeft, _awaitsFullHeap) = (0, spare > 0 && reading is { IsIncomplete: true });
         if (reading?.Recount is { Holders: [_, ..] holders } recount)
             logger.LargestHolders(string.Join("; ", holders.Take(LoggedHolders).Select(Describe)), recount.HeldBytes);
         else
