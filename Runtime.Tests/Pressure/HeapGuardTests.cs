@@ -88,6 +88,22 @@ public sealed class HeapGuardTests
     }
 
     [Fact]
+    public void GarbageThatIsSweptIntoGaps_IsNoReasonToRefuse()
+    {
+        for (int seed = 0; seed < 200; seed++)
+        {
+            var random = new Random(seed);
+            var heap = new SimulatedHeap(limitBytes: 1000) { Sweeps = true, GapBytes = random.Next(51) };
+            var pressure = new MemoryPressure(new TraceMemoryUsage(_root), options: null, heap, () => _now);
+            heap.Keep(random.Next(901, 950));
+            heap.CollectByItself(isFull: true);
+            heap.Drop(heap.LiveBytes - random.Next(800, 870));
+
+            Assert.False(pressure.MustReject(0), $"Seed {seed}");
+        }
+    }
+
+    [Fact]
     public void UsualGaps_CostAHealthyHeapNoRoom()
     {
         KeepOld(860);

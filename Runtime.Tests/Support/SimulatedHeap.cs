@@ -36,6 +36,9 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     /// <summary>The part of it that lies between pinned objects. A compacting collection closes the rest.</summary>
     public long PinnedGapBytes { get; set; }
 
+    /// <summary>Whether a blocking collection leaves a gap in place of the old garbage.</summary>
+    public bool Sweeps { get; init; }
+
     public long LiveBytes => _youngLive + _oldLive;
 
     public long Bytes => LiveBytes + _youngGarbage + _oldGarbage;
@@ -85,6 +88,8 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     public void Collect(CollectionKind kind)
     {
         Requested.Add(kind);
+        if (Sweeps && kind == CollectionKind.Blocking)
+            GapBytes += _oldGarbage;
         CollectByItself(isFull: kind > CollectionKind.Generation1);
         if (kind == CollectionKind.Decommitting)
         {

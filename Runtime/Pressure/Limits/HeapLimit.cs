@@ -42,9 +42,7 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
         if (!ReachesCeiling(heap))
             return isAfterEviction ? [Background] : [Generation0, Generation1, Background];
 
-        // A collection that ends a shortage lets in all the requests that were refused.
-        bool mustDecommit = HasLargeGaps(heap) || (IsShort && LacksRoomToCommit(Heap));
-        return isAfterEviction ? [Decommitting] : [Generation0, Generation1, mustDecommit ? Decommitting : Blocking];
+        return isAfterEviction ? [Decommitting] : ChooseNearItsOwnLimit();
     }
 
     protected override Usage ReadUsage()
@@ -66,6 +64,21 @@ internal sealed class HeapLimit(Collector collector, long? optionBytes) : Limit(
             KeepsMarginFree = Pause.LacksMargin,
         };
     }
+
+    private IEnumerable<CollectionKind> ChooseNearItsOwnLimit()
+    {
+        yield return Generation0;
+        yield return Generation1;
+        if (!MustDecommit())
+            yield return Blocking;
+
+        // That one may have only swept the garbage into gaps.
+        if (MustDecommit())
+            yield return Decommitting;
+    }
+
+    // A collection that ends a shortage lets in all the requests that were refused.
+    private bool MustDecommit() => HasLargeGaps(Heap.Read()) || (IsShort && LacksRoomToCommit(Heap));
 
     private bool ReachesCeiling(HeapFigures heap) =>
         !(optionBytes < Usage.ShareOf(heap.LimitBytes, CeilingShareOf(heap.LimitBytes)));
