@@ -74,6 +74,7 @@ internal sealed class PausedSurvey
 
     [UnconditionalSuppressMessage("Trimming", "IL2055", Justification = "The classes have only default constructors.")]
     [UnconditionalSuppressMessage("Trimming", "IL2072", Justification = "The dependency keeps that constructor.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2076", Justification = "A struct needs no constructor.")]
     [DynamicDependency(DynamicallyAccessedMemberTypes.All, typeof(Frame<,,>))]
     [MethodImpl(MethodImplOptions.NoInlining)]
     private Task Call(int depth)
@@ -87,6 +88,7 @@ internal sealed class PausedSurvey
 
     [UnconditionalSuppressMessage("Trimming", "IL2055", Justification = "A struct needs no constructor.")]
     [UnconditionalSuppressMessage("Trimming", "IL2071", Justification = "A struct needs no constructor.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2076", Justification = "A struct needs no constructor.")]
     [DynamicDependency(DynamicallyAccessedMemberTypes.All, typeof(Buffer))]
     [DynamicDependency(DynamicallyAccessedMemberTypes.All, typeof(Address))]
     [DynamicDependency(DynamicallyAccessedMemberTypes.All, typeof(Flag))]
