@@ -432,7 +432,7 @@ public sealed partial class SolutionFixTests
     [InlineData("F:Shop.Cache`2._pages", "Cache._pages")]
     [InlineData("P:Cache.Pages", "Cache.Pages")]
     public void Notes_NameAFieldAsTheTraceDoes(string id, string name) =>
-        Assert.Equal(name, new WatchedField(id, "Cache.cs").Name);
+        Assert.Equal(name, new FieldId(id, "Cache.cs").Name);
 
     [Fact]
     public async Task CacheThatMayLiveOnAfterDispose_GetsRegistrationsThatOutliveIt()

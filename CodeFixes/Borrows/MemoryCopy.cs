@@ -17,7 +17,7 @@ internal static class MemoryCopy
     private static IEnumerable<FixProposal> InField(Fault fault)
     {
         var store = fault.Changes.Find(change => change.Inserts && change.Node.Span.OverlapsWith(fault.Node.Span));
-        if (store is not { Value: { } view } || !Views.CanCopy(fault.TypeOf(view)))
+        if (store is not { Value: { } view } || !ViewSizes.CanCopy(fault.TypeOf(view)))
             return [];
         return IsFromEntryCache(fault) && !StoreUses.ComparesElements(fault, store)
             ?
@@ -49,7 +49,7 @@ internal static class MemoryCopy
     private static FixProposal Proposal(string title, string key, SourceEdit edit) =>
         new(title, key, [edit]) { MayTakeSeveral = true, CopiesBorrow = true };
 
-    private static string CopyOf(ExpressionSyntax view) => Expressions.AsOperand($"{view}") + ".ToArray()";
+    private static string CopyOf(ExpressionSyntax view) => Substitution.AsOperand($"{view}") + ".ToArray()";
 
     /// <summary>Such a borrow is invalid after its release, so a field cannot rely on what it shows later. Any other may be written while it is kept.</summary>
     private static bool IsFromEntryCache(Fault fault) =>
@@ -70,18 +70,18 @@ internal static class MemoryCopy
         )
             return null;
         var order = CodeOrder.Around(fault, read);
-        var isLast = Expressions.UsesOf(fault, local).All(use => use == read || order.IsBefore(use, statement));
+        var isLast = Substitution.UsesOf(fault, local).All(use => use == read || order.IsBefore(use, statement));
         return isLast && Effects.CanRunBefore(read, statement, fault.Source.Model) ? statement : null;
     }
 
     /// <summary>The borrow itself, or else the only view that the awaited call gets, as in <c>WriteAsync(entry.Data)</c>.</summary>
     private static ExpressionSyntax? ViewOf(Fault fault, AwaitExpressionSyntax wait)
     {
-        if (fault.Value is { } borrow && Views.CanCopy(fault.TypeOf(borrow)))
+        if (fault.Value is { } borrow && ViewSizes.CanCopy(fault.TypeOf(borrow)))
             return borrow;
         var views = wait.DescendantNodes(node => node is not ArgumentSyntax)
             .OfType<ArgumentSyntax>()
-            .Where(argument => Views.CanCopy(fault.TypeOf(argument.Expression)));
+            .Where(argument => ViewSizes.CanCopy(fault.TypeOf(argument.Expression)));
         return views.ToList() is [var only] ? only.Expression : null;
     }
 }

@@ -164,9 +164,9 @@ internal static class FieldFix
 
         var startsCount = !fields.Exists(pairing.Follows);
         var uncounted = changes.Where(change => change.Inserts && !pairing.UpdatesOf(change, adds: true).Any());
-        if (uncounted.FirstOrDefault(change => Views.MayStoreSlice(fault, change, stored.Sizes[0])) is { } slice)
+        if (uncounted.FirstOrDefault(change => ViewSizes.MayStoreSlice(fault, change, stored.Sizes[0])) is { } slice)
         {
-            fault.Refuse($"'{OneLine.Of(slice.Node)}' may store a slice. {Views.WhySliceHasNoSize}");
+            fault.Refuse($"'{OneLine.Of(slice.Node)}' may store a slice. {ViewSizes.WhySliceHasNoSize}");
             yield break;
         }
 

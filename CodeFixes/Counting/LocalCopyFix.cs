@@ -93,7 +93,7 @@ internal static class LocalCopyFix
             .OfType<IdentifierNameSyntax>()
             .All(name =>
                 fault.SymbolOf(name) is not { } symbol
-                || !Expressions.IsVariable(fault, symbol)
+                || !Substitution.IsVariable(fault, symbol)
                 || LocalUses.IsReadOnly(fault, symbol.Name)
             );
 
@@ -146,7 +146,7 @@ internal static class LocalCopyFix
         if ((newAccount ?? AccountFor(fault, place, updates, isOnlyFix)) is not { } account)
             return null;
         var isTracked = fault is { Subject: not (SubjectKind.Borrow or SubjectKind.Payload), KindOfHolder: null };
-        if (Views.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && Views.IsWhole(fault, value)))
+        if (ViewSizes.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && ViewSizes.IsWhole(fault, value)))
             return Refused(
                 "a slice keeps its whole buffer alive, so its length is not its size. Hold a copy of its bytes."
             );
@@ -263,7 +263,7 @@ internal static class LocalCopyFix
             return null;
         var guarded = host.Rewritten(part => part == value ? place.Name : null);
         return host.Replace([
-            Expressions.Declaration(fault, place.Name, value),
+            Substitution.Declaration(fault, place.Name, value),
             .. report,
             Try(guarded, "finally", release),
         ]);

@@ -82,7 +82,7 @@ internal static class Repetition
     /// <summary>A call can write a variable only through a function that has captured it, or if it stands for another place.</summary>
     private static bool MayBeWritten(Fault fault, ISymbol variable, SyntaxNode between) =>
         variable is ILocalSymbol { IsRef: true } or IParameterSymbol { RefKind: RefKind.Ref or RefKind.Out }
-        || Expressions
+        || Substitution
             .UsesOf(fault, variable)
             .Select(OutermostMemberOf)
             .Where(Assignments.MayBeWritten)

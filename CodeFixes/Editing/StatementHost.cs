@@ -72,8 +72,8 @@ internal sealed record StatementHost(Fault Fault, SyntaxNode Node, ExpressionSyn
     public NewStatement Rewritten(Func<ExpressionSyntax, string?> replace) =>
         NewStatement.Line(
             Node is LocalDeclarationStatementSyntax
-                ? Expressions.Rewrite(Node, replace, isVerbatim: true)
-                : $"{(Returns ? "return " : "")}{Expressions.Rewrite(Expression, replace, isVerbatim: true)};"
+                ? Substitution.Rewrite(Node, replace, isVerbatim: true)
+                : $"{(Returns ? "return " : "")}{Substitution.Rewrite(Expression, replace, isVerbatim: true)};"
         );
 
     public SourceEdit Replace(NewStatement[] statements, SourceEdit? edit = null)

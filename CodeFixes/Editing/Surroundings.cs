@@ -65,7 +65,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     {
         get
         {
-            var text = Expressions.Rewrite(
+            var text = Substitution.Rewrite(
                 operation,
                 part => _replaced.TryGetValue(part, out var name) ? name : null,
                 isVerbatim: true
@@ -79,7 +79,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     {
         if (!_replaced.TryGetValue(part, out var name))
             Before.Add(
-                Expressions.Declaration(fault, _replaced[part] = name = newName(), part, isConverted: part != operation)
+                Substitution.Declaration(fault, _replaced[part] = name = newName(), part, isConverted: part != operation)
             );
         return name;
     }
@@ -114,7 +114,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
             .Select(fault.SymbolOf)
             .OfType<IFieldSymbol>();
         var earlier = code.DescendantNodes().Where(node => node.Span.End <= operation.SpanStart).ToList();
-        var runsOwnCode = OwnCode.MayRunIn(fault, operation);
+        var runsOwnCode = Reentrancy.MayRunIn(fault, operation);
         return Effects.CanRunBefore(operation, code, fault.Source.Model)
             && !earlier.OfType<SpreadElementSyntax>().Any()
             && !earlier.OfType<ExpressionSyntax>().Where(read => !Assignments.MayBeWritten(read)).Any(MaySeeChange);

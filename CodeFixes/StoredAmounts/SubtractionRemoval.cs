@@ -98,7 +98,7 @@ internal sealed class SubtractionRemoval
 
         _helpers.Add(declaration);
         _edit.At(declaration).DropComments(declaration).Replace(declaration.FullSpan, "");
-        return Expressions.UsesIn(declaration.Parent!, model, helper, _cancellationToken).ToList() is [_, ..] uses
+        return Substitution.UsesIn(declaration.Parent!, model, helper, _cancellationToken).ToList() is [_, ..] uses
             && uses.TrueForAll(use => use.Parent is InvocationExpressionSyntax call && TryRemove(call));
     }
 
@@ -138,7 +138,7 @@ internal sealed class SubtractionRemoval
         var reads = symbol
             .ContainingType.DeclaringSyntaxReferences.Select(part => part.GetSyntax(_cancellationToken))
             .SelectMany(part =>
-                Expressions.UsesIn(
+                Substitution.UsesIn(
                     part,
                     model.Compilation.GetSemanticModel(part.SyntaxTree),
                     symbol,

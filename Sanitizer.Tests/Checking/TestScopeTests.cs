@@ -35,7 +35,7 @@ public sealed class TestScopeTests : LedgerFixture
         Ledger.BeginTest(new TestScope("Later"));
         ReturnForeignArray();
 
-        string message = Summary.DescribeWithStack(Ledger.EndTest(failed: false)!);
+        string message = RunSummary.DescribeWithStack(Ledger.EndTest(failed: false)!);
 
         Assert.StartsWith("Foreign array returned at A.cs:2.", message);
         Assert.Contains($"at {typeof(TestScopeTests).FullName}.{nameof(ReturnForeignArray)}", message);

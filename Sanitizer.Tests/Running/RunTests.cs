@@ -108,7 +108,7 @@ public sealed class RunTests : LedgerFixture
 
     [Fact]
     public void RunWithoutSites_SaysWhereThePackageIsNeeded() =>
-        Assert.Contains("each project that rents", Summary.Write(new Ledger().CreateReport(), "App", "report.json"));
+        Assert.Contains("each project that rents", RunSummary.Write(new Ledger().CreateReport(), "App", "report.json"));
 
     private Run Start(string reports, bool leaksAreErrors = false, string? statusFolder = null) =>
         new(Ledger, new Settings("App", "net11.0", leaksAreErrors, reports), _console, statusFolder);

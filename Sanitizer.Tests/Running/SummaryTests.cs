@@ -59,5 +59,5 @@ public sealed class SummaryTests : LedgerFixture
         Assert.Contains("Libraries rented buffers during tests", Text());
     }
 
-    private string Text() => Summary.Write(Ledger.CreateReport(), "App", "report.json");
+    private string Text() => RunSummary.Write(Ledger.CreateReport(), "App", "report.json");
 }

@@ -66,7 +66,7 @@ public static class Checker
             s_events.Resume();
 
         if (s_ledger.EndTest(failed) is { } fault)
-            throw new PoolFaultException(Summary.DescribeWithStack(fault));
+            throw new PoolFaultException(RunSummary.DescribeWithStack(fault));
     }
 
     /// <summary>Writes the summary to a file and returns its path, or null if no run has started.</summary>

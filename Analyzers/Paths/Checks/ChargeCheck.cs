@@ -200,7 +200,7 @@ internal sealed class ChargeCheck : Check
             )
                 continue;
             if (!PlainAmount.IsOnlyPart(path, number, owed))
-                Recipients.Note(path, [copy], new(doubt));
+                PassedValues.Note(path, [copy], new(doubt));
             else if (owed.IsCharge)
                 state.Flag(copy, AmountFlags.PartlySubtracted);
         }

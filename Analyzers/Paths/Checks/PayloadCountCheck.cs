@@ -49,7 +49,7 @@ internal sealed class PayloadCountCheck : Check
                 || state[part].Obligation is { } lender && (lender.IsBorrow || (isReservation && !lender.IsPayload));
 
             // A refusal excuses the copies that exist, and none that the path makes afterwards.
-            if (isSource && !(isReservation && Ledger.IsRefused(path)))
+            if (isSource && !(isReservation && CopyEvents.IsRefused(path)))
                 state.Flag(part.Copy!, AmountFlags.BorrowsCounted);
             if (isSource && terms is [({ Source: SymbolSource.Input }, 1 or -1)])
                 path.Abandon(

@@ -40,7 +40,7 @@ internal sealed class PlainCopyCheck : Check
             .MeasuredBy(state, amount)
             .Where(copy => state.Unreported(copy) != Portion.None && !state[copy].Obligation!.Layout.NeedsRelease)
             .ToList();
-        measured.ForEach(copy => Ledger.Report(path, copy, Portion.All, isNumber: false));
+        measured.ForEach(copy => CopyEvents.Report(path, copy, Portion.All, isNumber: false));
         foreach (var room in measured is [] ? state.CopiesIn(path.Argument(1)) : [])
             state.Flag(room, AmountFlags.InAdvance);
     }
@@ -63,7 +63,7 @@ internal sealed class PlainCopyCheck : Check
             var plain = path
                 .State.CopiesBehind([call.Arguments[i]], entersOwner: false)
                 .FindAll(copy => path.State[copy].Obligation!.Layout.IsPlain);
-            if (plain.Count > 0 && Recipients.MayTakeOver(path, call.Callee, i))
+            if (plain.Count > 0 && PassedValues.MayTakeOver(path, call.Callee, i))
                 plain.ForEach(copy => path.State.Flag(copy, AmountFlags.MayBeTakenOver));
         }
     }

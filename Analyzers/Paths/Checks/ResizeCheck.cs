@@ -22,7 +22,7 @@ internal sealed class ResizeCheck : Check
             }
         );
         if (charged.IsConstant)
-            Ledger.Subtract(path, copy, Portion.All);
+            CopyEvents.Subtract(path, copy, Portion.All);
     }
 
     public override void OnResize(PathRun path, Symbol copy)

@@ -114,7 +114,7 @@ internal sealed class OwnerHistory(INamedTypeSymbol type, MemberChecks checks)
         return ran.Count > 0 && !ran.Contains(true);
     }
 
-    private static bool IsRead(ISymbol member, Run lives) =>
+    private static bool IsRead(ISymbol member, CheckedRun lives) =>
         lives
             .Coverage.Entered.Keys.SelectMany(function => function.Code)
             .Any(load => load is { Op: OpCode.Load, Data: Field field } && member.Equals(field.Member));

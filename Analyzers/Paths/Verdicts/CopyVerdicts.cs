@@ -5,7 +5,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Verdicts;
 
 /// <summary>Reduces the violations on all paths to the most useful verdicts for each copy. One cause gives one verdict.</summary>
-internal sealed class CopyVerdicts(Run run, ExecutionOptions options)
+internal sealed class CopyVerdicts(CheckedRun run, ExecutionOptions options)
 {
     private readonly ILookup<Site, CopyEnd> _ends = run.Copies.Ends.ToLookup(end => end.Copy.Origin.Site);
     private readonly FaultDoubts _doubts = new(run, options);

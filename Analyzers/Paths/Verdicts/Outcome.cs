@@ -8,7 +8,7 @@ namespace MemTrace.Analyzers.Paths.Verdicts;
 /// <summary>The verdicts for one entry function.</summary>
 /// <param name="Verdicts">A clean copy has none.</param>
 /// <param name="Runs">The exploration that they come from. There is none if the analysis has failed.</param>
-internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
+internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<CheckedRun> Runs)
 {
     /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
     public List<Attempt> Attempts { get; } = [];
@@ -31,7 +31,7 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
     /// <summary>Explores once.</summary>
     public static Outcome Of(Function entry, Site member, ExecutionOptions options)
     {
-        var run = Run.Of(entry, options);
+        var run = CheckedRun.Of(entry, options);
         var doubt = run.Copies.Abandoned.FirstOrDefault().Doubt;
         List<Verdict> verdicts =
         [
@@ -45,11 +45,11 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<Run> Runs)
                 Report = report.Value,
                 Doubt = doubt,
             }),
-            .. Gaps.AbandonedCopies(run, member),
-            .. Gaps.OwnDoubts(run, member),
+            .. UncheckedParts.AbandonedCopies(run, member),
+            .. UncheckedParts.OwnDoubts(run, member),
         ];
         var seemsClean = verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion);
-        if ((Gaps.UnexploredCode(run, member) ?? (seemsClean ? Gaps.EndlessLife(run, member) : null)) is { } gap)
+        if ((UncheckedParts.UnexploredCode(run, member) ?? (seemsClean ? UncheckedParts.EndlessLife(run, member) : null)) is { } gap)
             verdicts.Add(gap);
         if (options.Doubt is { } reason)
             verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });

@@ -90,7 +90,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
         outcome.RanOutOfBudget && outcome.Runs[0].Effort.HasRepeatedFailure && !options.FailsOnce;
 
     /// <summary>No copy has to be reported. A member with borrows still gets all retries, unless they are costly.</summary>
-    private static bool NeedsOnlyCheapRetries(Run first, ExecutionOptions options)
+    private static bool NeedsOnlyCheapRetries(CheckedRun first, ExecutionOptions options)
     {
         if (first.Copies.AreAllRented)
             return options.ChecksPools;
@@ -122,7 +122,7 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
             MayGainFromMoreStates && Retry("To keep more paths apart", Options with { StatesPerJoin = MoreStates() })
         ) { }
 
-        if (Gaps.Unreached(Outcome.Runs[0]) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
+        if (UncheckedParts.Unreached(Outcome.Runs[0]) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
             Undo(
                 Shortcuts.Cut,
                 "To allow more copies",

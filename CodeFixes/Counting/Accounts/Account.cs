@@ -48,7 +48,7 @@ internal sealed record CounterAccount(TraceName Name, string Target, string? Int
         Interlocked is null ? $"{Target} += {amount};" : $"{Interlocked}.Add(ref {Target}, {amount});";
 
     protected override string Subtraction(string amount) =>
-        Interlocked is null ? $"{Target} -= {amount};" : Addition("-" + Expressions.AsOperand(amount));
+        Interlocked is null ? $"{Target} -= {amount};" : Addition("-" + Substitution.AsOperand(amount));
 }
 
 /// <summary>A <c>[ReportsMemory]</c> method and its <c>[ReleasesMemory]</c> counterpart.</summary>

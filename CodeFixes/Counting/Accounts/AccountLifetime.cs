@@ -42,8 +42,8 @@ internal static class AccountLifetime
             .Where(update => !update.Adds && method.Contains(update.Node))
             .Select(update =>
                 update.Node.FirstAncestorOrSelf<CommonForEachStatementSyntax>()?.Expression
-                ?? Expressions.ValueOf(fault, update.Amount)
+                ?? Substitution.ValueOf(fault, update.Amount)
                 ?? update.Amount
             )
-            .Any(content => Expressions.UsesOf(fault, field).Any(content.Contains));
+            .Any(content => Substitution.UsesOf(fault, field).Any(content.Contains));
 }

@@ -38,7 +38,7 @@ internal static class AccountReceivers
             _ => null,
         };
         return (writer is null || writer.DeclaredAccessibility == Accessibility.Private)
-            && Expressions
+            && Substitution
                 .UsesOf(fault, member)
                 .Where(Assignments.MayBeWritten)
                 .All(write => OpensConstructor(fault, write));

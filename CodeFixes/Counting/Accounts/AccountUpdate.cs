@@ -68,8 +68,8 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
     public SourceEdit ReplaceAmount(SourceEdit edit, string amount) =>
         edit.Replace(
             Amount,
-            Minus is not null ? "-" + Expressions.AsOperand(amount)
-                : Amount.Parent is PrefixUnaryExpressionSyntax or BinaryExpressionSyntax ? Expressions.AsOperand(amount)
+            Minus is not null ? "-" + Substitution.AsOperand(amount)
+                : Amount.Parent is PrefixUnaryExpressionSyntax or BinaryExpressionSyntax ? Substitution.AsOperand(amount)
                 : amount
         );
 
@@ -92,7 +92,7 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
                 }
         )
             return [update];
-        return from call in Expressions
+        return from call in Substitution
                 .UsesOf(fault, helper)
                 .Select(use => use.Parent)
                 .OfType<InvocationExpressionSyntax>()

@@ -112,7 +112,7 @@ internal static class Accounts
     public static bool IsOfType(Fault fault, TraceName name, SyntaxNode place) =>
         !fault
             .Source.Model.LookupSymbols(place.SpanStart, name: SyntaxFactory.ParseToken(name.Text).ValueText)
-            .Any(symbol => Expressions.IsVariable(fault, symbol));
+            .Any(symbol => Substitution.IsVariable(fault, symbol));
 
     /// <summary>Whether code in the span, or a member that it uses, looks at the account. An update must not move across such code.</summary>
     public static bool IsReadIn(Fault fault, Account account, TextSpan span) =>
@@ -133,7 +133,7 @@ internal static class Accounts
                 fault.Source.Model.GetDeclaredSymbol(Bodies.Member(found[i]), fault.CancellationToken) is { } member
                 && members.Add(member)
             )
-                found.AddRange(Expressions.UsesOf(fault, member));
+                found.AddRange(Substitution.UsesOf(fault, member));
         }
 
         return found;

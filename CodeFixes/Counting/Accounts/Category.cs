@@ -117,7 +117,7 @@ internal sealed class Category
             .Type.DescendantTokens()
             .Where(token => token.ValueText == name && Bodies.Member(token.Parent!) is not ConstructorDeclarationSyntax)
             .Select(token => fault.Source.Model.GetDeclaredSymbol(token.Parent!, fault.CancellationToken))
-            .Any(declared => declared is not null && Expressions.IsVariable(fault, declared));
+            .Any(declared => declared is not null && Substitution.IsVariable(fault, declared));
 
     private static bool IsFixed(Fault fault, ExpressionSyntax value)
     {
@@ -130,8 +130,8 @@ internal sealed class Category
         return fault.SymbolOf(value) switch
         {
             INamespaceOrTypeSymbol or IFieldSymbol { IsReadOnly: true } => true,
-            IParameterSymbol captured => !Expressions.IsVariable(fault, captured)
-                && !Expressions.UsesOf(fault, captured).Any(Assignments.MayBeWritten),
+            IParameterSymbol captured => !Substitution.IsVariable(fault, captured)
+                && !Substitution.UsesOf(fault, captured).Any(Assignments.MayBeWritten),
             IPropertySymbol property => property
                 .ContainingType.GetMembers()
                 .OfType<IFieldSymbol>()

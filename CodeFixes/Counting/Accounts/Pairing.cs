@@ -132,7 +132,7 @@ internal sealed class Pairing(Fault fault, Account account)
             && !IsRead(store)
             && fault.Changes.Exists(other => IsRead(other.Store));
 
-        bool IsRead(ISymbol field) => Expressions.UsesOf(fault, field).Any(update.Amount.Contains);
+        bool IsRead(ISymbol field) => Substitution.UsesOf(fault, field).Any(update.Amount.Contains);
     }
 
     /// <summary>The length of the smallest piece of code that has both. A change on the other side of an <c>else</c> is farthest.</summary>

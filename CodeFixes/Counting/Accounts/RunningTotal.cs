@@ -18,7 +18,7 @@ internal static class RunningTotal
         )
             return false;
 
-        var increases = Expressions
+        var increases = Substitution
             .UsesOf(fault, total!)
             .Where(Assignments.MayBeWritten)
             .Where(write => !IsDecrease(write))

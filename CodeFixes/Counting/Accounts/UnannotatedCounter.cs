@@ -25,7 +25,7 @@ internal static class UnannotatedCounter
     /// <summary>A statistic only grows. A number that follows the field is also written where elements leave.</summary>
     private static bool Follows(Fault fault, ISymbol number, List<CollectionChange> changes)
     {
-        var writes = Expressions.UsesOf(fault, number).Where(Assignments.MayBeWritten).ToList();
+        var writes = Substitution.UsesOf(fault, number).Where(Assignments.MayBeWritten).ToList();
         var insertions = changes.FindAll(change => change.Inserts);
         var removals = changes.FindAll(change => change is { Removes: true, Inserts: false });
         return insertions.Exists(insertion => writes.Exists(write => AddsSize(fault, write, insertion)))

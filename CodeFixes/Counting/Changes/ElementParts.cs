@@ -30,7 +30,7 @@ internal static class ElementParts
         // A literal that is stored in the element is not the same value as an equal literal in an amount.
         if (code is null or LiteralExpressionSyntax)
             return [];
-        var inner = Expressions.ValueOf(fault, code) is { } value
+        var inner = Substitution.ValueOf(fault, code) is { } value
             ? Within(fault, value, path)
             : MembersOf(fault, code).SelectMany(member => Within(fault, member.Code, $"{path}.{member.Name}"));
         return inner.Prepend(new(code, path));

@@ -18,11 +18,11 @@ internal static class MissingKeys
         var branch = statement.Parent as BlockSyntax ?? statement;
         if (branch.Parent is not IfStatementSyntax test || fault.SymbolOf(name) is not { } key)
             return false;
-        var uses = Expressions.UsesOf(fault, assignment.Store).Where(test.Contains).ToList();
+        var uses = Substitution.UsesOf(fault, assignment.Store).Where(test.Contains).ToList();
         var keepsKey =
-            Expressions.IsVariable(fault, key) && !Expressions.UsesOf(fault, key).Any(Assignments.MayBeWritten);
+            Substitution.IsVariable(fault, key) && !Substitution.UsesOf(fault, key).Any(Assignments.MayBeWritten);
         // Another member of the class could add the key in between.
-        return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !OwnCode.MayRunIn(fault, branch);
+        return keepsKey && uses is [var lookup, _] && IsMiss(lookup) && !Reentrancy.MayRunIn(fault, branch);
 
         bool IsMiss(ExpressionSyntax use) =>
             use.Parent

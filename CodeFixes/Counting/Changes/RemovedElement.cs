@@ -29,7 +29,7 @@ internal sealed class RemovedElement
         for (var i = 0; i < uses.Count; i++)
         {
             foreach (var variable in ReceiversOf(uses[i]).Where(Variables.Add))
-                uses.AddRange(Expressions.UsesOf(fault, variable));
+                uses.AddRange(Substitution.UsesOf(fault, variable));
         }
 
         _otherCounts = uses.FindAll(StartsAnotherCount).ConvertAll(StartOfCount);
@@ -82,8 +82,8 @@ internal sealed class RemovedElement
                 _removal.Node,
             ],
             { Form: ChangeForm.Remove, Value: { } element } when VariableOf(element) is { } variable =>
-                Expressions.UsesOf(_fault, variable),
-            _ => Expressions
+                Substitution.UsesOf(_fault, variable),
+            _ => Substitution
                 .UsesOf(_fault, _removal.Store)
                 .Where(read =>
                     _function.Contains(read) && !_removal.Node.Contains(read) && _order.IsBefore(read, _removal.Node)
@@ -130,7 +130,7 @@ internal sealed class RemovedElement
         var isNumber =
             ((symbol as ILocalSymbol)?.Type ?? (symbol as IParameterSymbol)?.Type) is { } type
             && PlainTypes.IsScalar(type);
-        return symbol is not null && !isNumber && Expressions.IsVariable(_fault, symbol) ? symbol : null;
+        return symbol is not null && !isNumber && Substitution.IsVariable(_fault, symbol) ? symbol : null;
     }
 
     /// <summary>A task that is made from its result only returns the element.</summary>
@@ -176,7 +176,7 @@ internal sealed class RemovedElement
 
     /// <summary>The code after which a variable no longer has what it had.</summary>
     private IEnumerable<SyntaxNode> ResetsOf(ISymbol variable) =>
-        Expressions
+        Substitution
             .UsesOf(_fault, variable)
             .Select(use => use.Parent?.Parent)
             .OfType<SyntaxNode>()
@@ -208,6 +208,6 @@ internal sealed class RemovedElement
         || (
             _fault.Source.Model.GetOperation(use.Parent!, _fault.CancellationToken)
                 is IArgumentOperation { Parameter: { } parameter }
-            && Expressions.UsesOf(_fault, parameter).Any(inner => AccountUpdate.IsInAddedAmount(_fault, inner))
+            && Substitution.UsesOf(_fault, parameter).Any(inner => AccountUpdate.IsInAddedAmount(_fault, inner))
         );
 }

@@ -39,7 +39,7 @@ internal static class StoreUses
         if (!startsEmpty)
             return $"'{store.Name}' may start with elements, or drop some by itself. Count it by hand.";
 
-        var unknown = Expressions.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
+        var unknown = Substitution.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
             ?? ListNodes.UnseenChange(fault, store.HeldType());
         return unknown is not null ? WhyUnknown(unknown, store) : InactiveCode.Obstacle(fault.Type, store.Name);
 
@@ -62,7 +62,7 @@ internal static class StoreUses
     /// <summary>Two borrows of the same bytes are equal, but two copies are not.</summary>
     public static bool ComparesElements(Fault fault, CollectionChange insertion) =>
         insertion.Store.HeldType().IsSet()
-        || Expressions
+        || Substitution
             .UsesOf(fault, insertion.Store)
             .Select(use => use.Parent?.Parent)
             .OfType<InvocationExpressionSyntax>()

@@ -19,7 +19,7 @@ internal static class StoreValues
                 .OfType<EqualsValueClauseSyntax>()
                 .Select(first => first.Value)
                 ?? [],
-            .. Expressions
+            .. Substitution
                 .UsesOf(fault, store)
                 .Where(Assignments.MayBeWritten)
                 .Select(use => (use.Parent as AssignmentExpressionSyntax)?.Right)

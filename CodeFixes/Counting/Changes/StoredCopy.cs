@@ -71,8 +71,8 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
     /// <summary>A call such as <c>CopyTo</c> makes the copy in a buffer that the member has created.</summary>
     private static bool IsDestination(Fault fault, IdentifierNameSyntax name) =>
         fault.Subject == SubjectKind.Payload
-        && Expressions.ValueOf(fault, name) is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
-        && Expressions.UsesOf(fault, fault.SymbolOf(name)!).Any(fault.Acquisition.Contains);
+        && Substitution.ValueOf(fault, name) is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
+        && Substitution.UsesOf(fault, fault.SymbolOf(name)!).Any(fault.Acquisition.Contains);
 
     /// <summary>Without nullable annotations, any other insertion may store null.</summary>
     private static bool MayHoldNull(Fault fault, CollectionChange change, ITypeSymbol type) =>
@@ -89,7 +89,7 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
         && fault.SymbolOf(copy) is { } variable
         && (
             variable is ILocalSymbol { IsUsing: true }
-            || Expressions
+            || Substitution
                 .UsesOf(fault, variable)
                 .Any(use =>
                     CodeOrder.Around(fault, change.Node).IsBefore(change.Node, use)

@@ -41,9 +41,9 @@ internal static class CopyScope
     public static IEnumerable<string> SizesOfBuilders(Fault fault) =>
         (
             from name in fault.Acquisition.DescendantNodes().OfType<IdentifierNameSyntax>()
-            where Expressions.ValueOf(fault, name) is { } first && StoreValues.IsNewAndEmpty(fault, first)
+            where Substitution.ValueOf(fault, name) is { } first && StoreValues.IsNewAndEmpty(fault, first)
             let builder = (ILocalSymbol)fault.SymbolOf(name)!
-            let uses = Expressions.UsesOf(fault, builder).ToList()
+            let uses = Substitution.UsesOf(fault, builder).ToList()
             where PlainSizes.Has(builder.Type) && PlainSizes.CanChange(builder.Type)
             where
                 builder.IsUsing
@@ -89,7 +89,7 @@ internal static class CopyScope
             };
 
         bool IsUsedLater(ILocalSymbol? holder) =>
-            holder is not null && Expressions.UsesOf(fault, holder).Any(RunsAfterScope);
+            holder is not null && Substitution.UsesOf(fault, holder).Any(RunsAfterScope);
 
         bool RunsAfterScope(SyntaxNode use) =>
             use != fault.Acquisition

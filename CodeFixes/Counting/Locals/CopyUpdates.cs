@@ -90,8 +90,8 @@ internal sealed class CopyUpdates
         );
 
     private string Inlined(ExpressionSyntax amount, PrefixUnaryExpressionSyntax? minus = null) =>
-        Expressions.Rewrite(amount, part => part == minus ? Inlined(minus.Operand)
-            : NumericTypes.IsNumeric(_fault.TypeOf(part)) && Expressions.PureValueOf(_fault, part) is { } value
+        Substitution.Rewrite(amount, part => part == minus ? Inlined(minus.Operand)
+            : NumericTypes.IsNumeric(_fault.TypeOf(part)) && Substitution.PureValueOf(_fault, part) is { } value
                 ? Inlined(value)
             : null);
 }

@@ -45,7 +45,7 @@ internal static class LocalCollectionEdit
         var holdsWhatWasCounted =
             CopyScope.From(fault, place).FirstOrDefault() == insertion.Parent
             && StoreValues.IsNewAndEmpty(fault, first)
-            && Expressions.UsesOf(fault, batch).All(use => insertion.Contains(use) || StoreUses.OnlyReads(fault, use));
+            && Substitution.UsesOf(fault, batch).All(use => insertion.Contains(use) || StoreUses.OnlyReads(fault, use));
         if (!holdsWhatWasCounted)
             return null;
         var each = NewNames.For("counted", insertion);

@@ -40,7 +40,7 @@ internal static class QueryResultEdit
         // The second sum is for an account that takes an 'int'.
         string[] totals = copies is null
             ? [size]
-            : [$"{copies}.Sum({each} => (long){Expressions.AsOperand(size)})", $"{copies}.Sum({each} => {size})"];
+            : [$"{copies}.Sum({each} => (long){Substitution.AsOperand(size)})", $"{copies}.Sum({each} => {size})"];
         foreach (var total in totals)
             yield return new SourceEdit(fault.Source)
                 .InsertAfter(declaration, Line($"var {bytes} = {total};"), account.Add(bytes))
@@ -66,7 +66,7 @@ internal static class QueryResultEdit
     /// <summary>The sum must stay right to the end of the scope. An update that is there already may be meant for these copies.</summary>
     private static bool IsOnlyReadIn(Fault fault, ILocalSymbol batch, List<StatementSyntax> scope, Account account) =>
         scope.Count > 0
-        && Expressions
+        && Substitution
             .UsesOf(fault, batch)
             .All(use =>
                 PlainSizes.Has(batch.Type) ? LocalUses.IsTransient(fault, use) : StoreUses.OnlyReads(fault, use)

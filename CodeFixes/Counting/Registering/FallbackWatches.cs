@@ -15,10 +15,10 @@ namespace MemTrace.CodeFixes.Counting;
 /// </remarks>
 internal sealed class FallbackWatches(Registrations registrations, CancellationToken cancellationToken)
 {
-    private readonly Dictionary<HolderFindings, CacheCounts> _caches = [];
+    private readonly Dictionary<HolderFindings, CacheStorageCounts> _caches = [];
 
     /// <summary>Each field that has had its turn, with the reason if it got no watch. None is tried twice.</summary>
-    public Dictionary<WatchedField, string?> Tried { get; } = [];
+    public Dictionary<FieldId, string?> Tried { get; } = [];
 
     /// <summary>Null if the finding is about no field, or if its field has not been tried.</summary>
     public async Task<string?> RefusalAsync(Fault warning)
@@ -29,7 +29,7 @@ internal sealed class FallbackWatches(Registrations registrations, CancellationT
         )
             return null;
         var subject =
-            field == WatchedField.Of(warning.Holder!) ? "The field" : $"Its objects are in '{field.Name}', which";
+            field == FieldId.Of(warning.Holder!) ? "The field" : $"Its objects are in '{field.Name}', which";
         return $"{subject} cannot be watched, because {cause ?? "its warning stays with the watch. Review the new call."}";
     }
 
@@ -82,9 +82,9 @@ internal sealed class FallbackWatches(Registrations registrations, CancellationT
             Tried[storage] = null;
         return edited;
 
-        bool HasWatch(WatchedField field) => Tried.TryGetValue(field, out var cause) && cause is null;
+        bool HasWatch(FieldId field) => Tried.TryGetValue(field, out var cause) && cause is null;
 
-        void Refuse(WatchedField storage, string cause)
+        void Refuse(FieldId storage, string cause)
         {
             isComplete = false;
             foreach (var field in sharers[storage])
@@ -101,32 +101,32 @@ internal sealed class FallbackWatches(Registrations registrations, CancellationT
         var holder = HolderAt(own);
         var field = holder?.Stores[0].Verdict.OuterHolder ?? own;
         var watched = HolderAt(field);
-        return new(WatchedField.Of(field), watched, found, [.. holder?.Stores ?? [], .. watched?.Stores ?? []]);
+        return new(FieldId.Of(field), watched, found, [.. holder?.Stores ?? [], .. watched?.Stores ?? []]);
 
         // The host may have compiled the file again, so its symbols differ.
         Holder? HolderAt(ISymbol place) =>
             found.Holders.FirstOrDefault(one =>
                 one is { Kind: HolderKind.Field, Symbol.Locations: [{ IsInSource: true }, ..] }
                 && one.Symbol.Name == place.Name
-                && WatchedField.Of(one.Symbol) == WatchedField.Of(place)
+                && FieldId.Of(one.Symbol) == FieldId.Of(place)
             );
     }
 
-    private IEnumerable<WatchedField> SharedStorageOf(Target target) =>
+    private IEnumerable<FieldId> SharedStorageOf(Target target) =>
         from lender in target
             .Stores.Where(store => !store.IsCopy)
             .Select(store => store.Source)
             .Distinct(SymbolEqualityComparer.Default)
         let caches = _caches.GetOrCompute(target.Found, found => new(found.NewGraph(cancellationToken)))
         from storage in caches.CountedWithoutWatch(lender)
-        select WatchedField.Of(storage);
+        select FieldId.Of(storage);
 
     /// <param name="Field">The field to watch.</param>
     /// <param name="Holder">Null if no cached bytes are seen to stay there.</param>
     /// <param name="Found">The analysis that has shown the warning.</param>
     /// <param name="Stores">Those whose bytes the watch will measure.</param>
     private sealed record Target(
-        WatchedField Field,
+        FieldId Field,
         Holder? Holder,
         HolderFindings Found,
         ImmutableArray<HolderStore> Stores

@@ -14,8 +14,8 @@ internal class Registrations(CancellationToken cancellationToken)
     /// <param name="refuse">Gets the reason.</param>
     public Task<Solution> WatchHoldersAsync(
         Solution solution,
-        IReadOnlyDictionary<WatchedField, Holder?> fields,
-        Action<WatchedField, string> refuse
+        IReadOnlyDictionary<FieldId, Holder?> fields,
+        Action<FieldId, string> refuse
     ) =>
         ApplyAsync(
             solution,
@@ -26,8 +26,8 @@ internal class Registrations(CancellationToken cancellationToken)
 
     public Task<Solution> WatchCachesAsync(
         Solution solution,
-        IReadOnlyDictionary<WatchedField, CacheWatch> storage,
-        Action<WatchedField, string> refuse
+        IReadOnlyDictionary<FieldId, CacheWatch> storage,
+        Action<FieldId, string> refuse
     ) =>
         ApplyAsync(
             solution,
@@ -46,8 +46,8 @@ internal class Registrations(CancellationToken cancellationToken)
     /// <param name="refuse">Gets the reason.</param>
     public Task<Solution> GaugeAsync(
         Solution solution,
-        IReadOnlyDictionary<WatchedField, string> counters,
-        Action<WatchedField, string> refuse
+        IReadOnlyDictionary<FieldId, string> counters,
+        Action<FieldId, string> refuse
     ) =>
         ApplyAsync(
             solution,
@@ -64,9 +64,9 @@ internal class Registrations(CancellationToken cancellationToken)
     /// <summary>Makes the edit that a function gives for the declaration of each field.</summary>
     protected virtual async Task<Solution> ApplyAsync(
         Solution solution,
-        WatchedField[] fields,
-        Func<WatchedField, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
-        Action<WatchedField, string> refuse
+        FieldId[] fields,
+        Func<FieldId, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
+        Action<FieldId, string> refuse
     )
     {
         foreach (var field in fields)
@@ -133,7 +133,7 @@ internal class Registrations(CancellationToken cancellationToken)
     }
 
     /// <summary>Null if it has none that can be edited.</summary>
-    private async Task<(AnalyzedDocument, SyntaxNode)?> DeclarationOfAsync(Solution solution, WatchedField field)
+    private async Task<(AnalyzedDocument, SyntaxNode)?> DeclarationOfAsync(Solution solution, FieldId field)
     {
         var documents = solution.Projects.SelectMany(project => project.Documents);
         foreach (var document in documents.Where(document => (document.FilePath ?? document.Name) == field.Path))

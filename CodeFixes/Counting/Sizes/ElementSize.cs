@@ -53,22 +53,22 @@ internal sealed record ElementSize(string Text)
         var parts = ElementParts.Of(fault, change).ToList();
         var purity = new Purity(fault.Source, fault.CancellationToken);
         var isFunction = true;
-        var size = new ElementSize(Expressions.Rewrite(amount, Generalize));
+        var size = new ElementSize(Substitution.Rewrite(amount, Generalize));
         return isFunction && size.Uses(Key) + size.Uses(Value) > 0 ? size : null;
 
         string? Generalize(ExpressionSyntax code)
         {
             if (code == minus)
-                return Expressions.Rewrite(minus.Operand, Generalize);
+                return Substitution.Rewrite(minus.Operand, Generalize);
             if (parts.Find(part => part.Code.IsEquivalentTo(code, topLevel: false)) is { } known)
                 return known.Path;
             if (change.Removes && ReadOfStore(fault, change, code) is { } read && givesElement(read))
                 return Value;
-            if (Expressions.ValueOf(fault, code) is { } value)
-                return Expressions.Rewrite(value, Generalize);
+            if (Substitution.ValueOf(fault, code) is { } value)
+                return Substitution.Rewrite(value, Generalize);
             var isOtherVariable =
                 fault.SymbolOf(code) is { } symbol
-                && Expressions.IsVariable(fault, symbol)
+                && Substitution.IsVariable(fault, symbol)
                 && !symbol.Locations.Any(declared => amount.Span.Contains(declared.SourceSpan));
             var hasEffect = code is InvocationExpressionSyntax call
                 ? !purity.IsPureCall(call)
@@ -95,7 +95,7 @@ internal sealed record ElementSize(string Text)
                 .FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
             _ => origin,
         };
-        return read is not null && Expressions.UsesOf(fault, change.Store).Any(read.Contains) ? read : null;
+        return read is not null && Substitution.UsesOf(fault, change.Store).Any(read.Contains) ? read : null;
     }
 
     /// <summary>Whether the size tests <see cref="Value"/> for null.</summary>
@@ -108,12 +108,12 @@ internal sealed record ElementSize(string Text)
     public bool IsSameAs(ElementSize other) => WithoutCasts() == other.WithoutCasts();
 
     private string WithoutCasts() =>
-        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text).NormalizeWhitespace(), part =>
+        Substitution.Rewrite(SyntaxFactory.ParseExpression(Text).NormalizeWhitespace(), part =>
             (part as CastExpressionSyntax)?.Expression.ToString()
         );
 
     public string For(string? key, string value) =>
-        Expressions.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch
+        Substitution.Rewrite(SyntaxFactory.ParseExpression(Text), part => part.ToString() switch
             {
                 Key => key,
                 Value => value,

@@ -88,7 +88,7 @@ internal static class EntryMembers
         return new(
             (reader ?? stored).Name,
             TypeOfValueIn(stored),
-            IsReadable: reader is not null && !(Views.IsOne(field.Type) && IsComputedByItsType(stored)),
+            IsReadable: reader is not null && !(ViewSizes.IsOne(field.Type) && IsComputedByItsType(stored)),
             IsFixed: field.IsReadOnly || field.ContainingType.IsValueType || IsOnlyInitialized(fault, stored)
         );
     }
@@ -114,7 +114,7 @@ internal static class EntryMembers
         stored.IsPrivateCode()
         && stored.OutermostType().DeclaringSyntaxReferences is [var outermost]
         && outermost.GetSyntax(fault.CancellationToken) == fault.Type
-        && Expressions
+        && Substitution
             .UsesOf(fault, stored)
             .Select(use => use.Parent as MemberBindingExpressionSyntax ?? use)
             .Where(Assignments.MayBeWritten)

@@ -94,7 +94,7 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
     /// <summary>Without nullable annotations, that is known only of a new object.</summary>
     private static bool IsNeverNull(Fault fault, CollectionChange insertion)
     {
-        var value = Expressions.ValueOf(fault, insertion.Value!) ?? insertion.Value!;
+        var value = Substitution.ValueOf(fault, insertion.Value!) ?? insertion.Value!;
         var isNew =
             value is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
             || (value is InvocationExpressionSyntax && fault.SymbolOf(value)?.Name == nameof(Enumerable.ToArray));
@@ -106,5 +106,5 @@ internal sealed record HeldSize(List<SizeTerm> Terms)
     }
 
     public static string AsSummand(string term) =>
-        SyntaxFactory.ParseExpression(term).IsKind(SyntaxKind.MultiplyExpression) ? term : Expressions.AsOperand(term);
+        SyntaxFactory.ParseExpression(term).IsKind(SyntaxKind.MultiplyExpression) ? term : Substitution.AsOperand(term);
 }

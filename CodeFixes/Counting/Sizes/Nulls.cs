@@ -18,7 +18,7 @@ internal static class Nulls
 
     /// <summary>The parts of what a change inserts that are null, or have null in place of their buffers.</summary>
     public static IEnumerable<ExpressionSyntax> HiddenIn(Fault fault, CollectionChange change) =>
-        Expressions
+        Substitution
             .WithOrigins(fault, change.Inserts ? [change.Value!] : [])
             .Where(code => IsSuppressed(code) || IsUnfilled(fault, code));
 
@@ -34,7 +34,7 @@ internal static class Nulls
                 code
             )
                 is { IsValueType: true, IsUnmanagedType: false } type
-                && !Views.IsOne(type),
+                && !ViewSizes.IsOne(type),
             _ => false,
         };
 }

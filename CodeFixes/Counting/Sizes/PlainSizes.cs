@@ -28,7 +28,7 @@ internal static class PlainSizes
             .Where(local =>
                 ByteHolders.IsOne(local.Type) && local.Type.IsReferenceType && CopyPlaces.IsDisposable(local.Type)
             )
-            .SelectMany(stream => Expressions.UsesOf(fault, stream))
+            .SelectMany(stream => Substitution.UsesOf(fault, stream))
             .Any(use =>
                 use.Parent
                     is not MemberAccessExpressionSyntax
@@ -48,10 +48,10 @@ internal static class PlainSizes
         {
             { SpecialType: SpecialType.System_Byte } => length,
             null => type.Name == nameof(System.Text.StringBuilder)
-                ? $"{Expressions.AsOperand(length)} * sizeof(char)"
+                ? $"{Substitution.AsOperand(length)} * sizeof(char)"
                 : length,
             { SpecialType: >= SpecialType.System_Char and <= SpecialType.System_Double } element =>
-                $"{Expressions.AsOperand(length)} * sizeof({element})",
+                $"{Substitution.AsOperand(length)} * sizeof({element})",
             _ => null,
         };
     }

@@ -84,11 +84,11 @@ internal sealed class SizeTerms(Fault fault)
                 term with
                 {
                     Path = path,
-                    Obstacle = Views.IsOne(term.Type) ? $"may have slices. {Views.WhySliceHasNoSize}" : term.Obstacle,
+                    Obstacle = ViewSizes.IsOne(term.Type) ? $"may have slices. {ViewSizes.WhySliceHasNoSize}" : term.Obstacle,
                     Bytes =
-                        term.Bytes is null || Views.IsOne(term.Type)
+                        term.Bytes is null || ViewSizes.IsOne(term.Type)
                             ? null
-                            : $"{path}.Sum({name} => (long){Expressions.AsOperand(term.Bytes)})",
+                            : $"{path}.Sum({name} => (long){Substitution.AsOperand(term.Bytes)})",
                     IsReplaceable = term.IsReplaceable || !IsImmutableArray(collection),
                 }
             );

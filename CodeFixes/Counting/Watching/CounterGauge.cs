@@ -73,6 +73,6 @@ internal sealed class CounterGauge
     private IEnumerable<IParameterSymbol> CapturableParameters(TypeDeclarationSyntax type) =>
         from declaration in _holder.IsStatic ? [] : type.ParameterList?.Parameters.ToList() ?? []
         let parameter = (IParameterSymbol)_fault.Source.Model.GetDeclaredSymbol(declaration, _fault.CancellationToken)!
-        where CapturedParameters.FieldOf(parameter) is not null || !Expressions.UsesOf(_fault, parameter).Any()
+        where CapturedParameters.FieldOf(parameter) is not null || !Substitution.UsesOf(_fault, parameter).Any()
         select parameter;
 }

@@ -33,7 +33,7 @@ internal static class FieldObstacles
 
         if (changes.SelectMany(change => Nulls.HiddenIn(fault, change)).FirstOrDefault() is { } missing)
             return $"'{OneLine.Of(missing)}' may put null where an element of '{store}' has a buffer, and its size would then throw. Make that type nullable, or count it by hand.";
-        if (fields.Find(field => Expressions.UsesOf(fault, field).Any(use => IsInTotal(fault, use))) is { } summed)
+        if (fields.Find(field => Substitution.UsesOf(fault, field).Any(use => IsInTotal(fault, use))) is { } summed)
             return $"'{summed.Name}' is measured by a sum over its elements, so they would be counted twice. Measure all bytes of '{store}' in the same way.";
 
         if (CountedSource(fault, fields) is { } source)

@@ -62,7 +62,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
         var hasSameSizeLater =
             isSizeFixed
             && size.Uses(ElementSize.Key) == 0
-            && !Expressions.UsesOf(fault, variable).Any(Assignments.MayBeWritten);
+            && !Substitution.UsesOf(fault, variable).Any(Assignments.MayBeWritten);
         if (
             !hasSameSizeLater
             || SubtractionAfter(scope, size.For(key: null, NewNames.Escaped(variable.Name))) is not { } subtraction

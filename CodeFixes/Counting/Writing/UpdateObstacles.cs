@@ -55,7 +55,7 @@ internal sealed class UpdateObstacles(Fault fault, Pairing pairing)
             .Any(other =>
                 other is { Form: ChangeForm.Clear, Node: AssignmentExpressionSyntax }
                 && Bodies.Around(other.Node) is not ConstructorDeclarationSyntax
-            ) && change.Operands.Exists(operand => OwnCode.MayRunIn(fault, operand));
+            ) && change.Operands.Exists(operand => Reentrancy.MayRunIn(fault, operand));
 
     private bool HasSeveralAdditions(CollectionChange insertion) =>
         pairing.UpdatesOf(insertion, adds: true).ToList() is [_, _, ..] additions

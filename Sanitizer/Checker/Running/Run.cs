@@ -40,7 +40,7 @@ internal sealed class Run
     public void PrintNewFaults()
     {
         while (_status is null && _ledger.Faults.OutsideOfTests.TryDequeue(out Fault? fault))
-            _console.WriteLine($"MemTrace sanitizer: {Summary.Describe(fault)}");
+            _console.WriteLine($"MemTrace sanitizer: {RunSummary.Describe(fault)}");
     }
 
     /// <summary>Returns the path of a file with the summary, or null if it cannot be written.</summary>
@@ -48,8 +48,8 @@ internal sealed class Run
     {
         // Of a run that passes, Microsoft.Testing.Platform shows only this path. So the name has the totals.
         Report report = _ledger.CreateReport();
-        string path = $"{_pathStem}.{Summary.Totals(report).Replace(", ", ".").Replace(' ', '-')}.txt";
-        return TryWrite(path, Summary.Write(report, _settings.Project, ReportPath), out _) ? path : null;
+        string path = $"{_pathStem}.{RunSummary.Totals(report).Replace(", ", ".").Replace(' ', '-')}.txt";
+        return TryWrite(path, RunSummary.Write(report, _settings.Project, ReportPath), out _) ? path : null;
     }
 
     /// <summary>Writes the results, and returns the exit code. With a status folder, call it only once.</summary>
@@ -63,7 +63,7 @@ internal sealed class Run
             out string? error
         );
         failed |= !isWritten;
-        string summary = Summary.Write(
+        string summary = RunSummary.Write(
             report,
             _settings.Project,
             isWritten ? ReportPath : $"could not be written, so the run fails. {error}"

@@ -13,7 +13,7 @@ internal sealed class MemberReach
 
     public MemberReach(IEnumerable<MemberCheck> checks)
     {
-        List<Run> runs = [.. checks.SelectMany(check => check.Outcome.Runs)];
+        List<CheckedRun> runs = [.. checks.SelectMany(check => check.Outcome.Runs)];
         _isChecked = runs.Count > 0;
         _reached = [.. runs.SelectMany(run => run.Copies.Sources.Select(source => source.Site).Concat(CallsOf(run)))];
 
@@ -38,7 +38,7 @@ internal sealed class MemberReach
         : _unfinished.Contains(place) ? "no path reaches the end of its life"
         : null;
 
-    private static IEnumerable<Site?> CallsOf(Run run) =>
+    private static IEnumerable<Site?> CallsOf(CheckedRun run) =>
         run.Coverage.Entered.SelectMany(entered =>
             entered
                 .Key.Code.Where(

@@ -32,7 +32,7 @@ internal sealed class VerdictSubjects(GroupCheck group, IReadOnlyList<FoundPlace
         var own = places.Where(place => IsIn(check, place)).Select(place => (Site)place.Site).ToList();
         var reached = check.Outcome.Runs.SelectMany(run => run.Copies.Sources).Where(source => !source.IsForeign);
         var isUnreachedPlace =
-            own.Contains(doubt.Site) && check.Outcome.Runs.Any(run => Gaps.Unreached(run) == doubt.Site);
+            own.Contains(doubt.Site) && check.Outcome.Runs.Any(run => UncheckedParts.Unreached(run) == doubt.Site);
         return isUnreachedPlace ? [doubt.Site] : own.Concat(reached.Select(source => source.Site));
     }
 

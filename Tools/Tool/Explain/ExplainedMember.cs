@@ -13,7 +13,7 @@ internal sealed record ExplainedMember(IMethodSymbol Method, SourceSite Declarat
 {
     public List<MemberCheck> Checks => Group.Checks.FindAll(check => SymbolFacts.Same(check.Method, Method));
 
-    public IEnumerable<Run> Runs => Checks.SelectMany(check => check.Outcome.Runs);
+    public IEnumerable<CheckedRun> Runs => Checks.SelectMany(check => check.Outcome.Runs);
 
     /// <summary>The name of its type. A check of the type that fails is shown there.</summary>
     public Site? TypeName => SourceSite.Of(Method.ContainingType);

@@ -25,7 +25,7 @@ internal sealed class EvictionGuards(
     public SyntaxNode? First() => DrainBeforeEviction() ?? GuardInEviction() ?? GuardInCaller();
 
     /// <summary>The code whose job is to evict. An insertion that makes room has other jobs too, and so has code outside of the cache.</summary>
-    private List<FlowFunction> OwnCode =>
+    private List<FlowFunction> VerdictPlaces =>
         field ??= [
             .. evictions
                 .Calls.Select(call => call.Caller)
@@ -45,7 +45,7 @@ internal sealed class EvictionGuards(
         ).FirstOrDefault();
     }
 
-    private SyntaxNode? GuardInEviction() => GuardInBodies(OwnCode);
+    private SyntaxNode? GuardInEviction() => GuardInBodies(VerdictPlaces);
 
     private SyntaxNode? GuardInBodies(IEnumerable<FlowFunction> functions) =>
         (
@@ -57,7 +57,7 @@ internal sealed class EvictionGuards(
 
     private SyntaxNode? GuardInCaller() =>
         evictions
-            .Calls.Where(call => !OwnCode.Contains(call.Caller))
+            .Calls.Where(call => !VerdictPlaces.Contains(call.Caller))
             .Select(call => WaitBefore(call) ?? GuardInInputsOf(call))
             .FirstOrDefault(guard => guard is not null);
 
@@ -199,7 +199,7 @@ internal sealed class EvictionGuards(
         && !graph
             .UsesOf(side, EdgeKind.Load)
             .Select(read => read.Function)
-            .Except(OwnCode)
+            .Except(VerdictPlaces)
             .Any(user => Uses(user, list));
 
     private bool Uses(FlowFunction function, AccessSlot field) =>

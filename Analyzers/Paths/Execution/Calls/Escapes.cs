@@ -17,7 +17,7 @@ internal static class Escapes
         var reached = state.Reach(values, entersOwner: false);
 
         // A charge stays checked, because the path may yet subtract it.
-        Recipients.Note(path, reached, new(doubt));
+        PassedValues.Note(path, reached, new(doubt));
         path.Abandon(
             state.CopiesBehind(reached, entersOwner: false).Where(copy => !state.ObligationAround(copy).IsCharge),
             doubt

@@ -206,9 +206,9 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
                     summary.Doubt is { } reason ? reason with { Site = doubt.Site, Kind = doubt.Kind } : doubt
                 );
             else if (fate == Fate.Transferred)
-                Ledger.Transfer(path, copy, new(state.Unreported(copy), ArgumentForm.Argument, copy.Type, path.Site));
+                CopyEvents.Transfer(path, copy, new(state.Unreported(copy), ArgumentForm.Argument, copy.Type, path.Site));
             else
-                Ledger.Note(
+                CopyEvents.Note(
                     path,
                     copy,
                     fate == Fate.Released ? Progress.Released : Progress.Reported | Progress.Released

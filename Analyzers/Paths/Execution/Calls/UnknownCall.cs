@@ -98,7 +98,7 @@ internal sealed class UnknownCall
     private Value Invoke(PathRun path, Action<State>? beforeThrow = null)
     {
         var doubt = Lend(path);
-        Recipients.NoteCall(path, this);
+        PassedValues.NoteCall(path, this);
         foreach (var check in path.Checks)
             check.OnCall(path, this);
         if (Callee.Has(CalleeTraits.Waits))

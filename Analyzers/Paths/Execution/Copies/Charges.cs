@@ -28,7 +28,7 @@ internal static class Charges
 
         // A retry loop adds the same amount again, and its earlier charge ends here.
         anchors.ForEach(anchor => state.Set(anchor, link, null));
-        var recipient = Recipients.Of(state, SourcesOf(state, added.Amount));
+        var recipient = PassedValues.Of(state, SourcesOf(state, added.Amount));
         if (recipient == Recipient.Storage)
             return;
         var charge = new Symbol(SymbolSource.Copy, how.Type) { Range = Interval.NotNull };

@@ -256,9 +256,9 @@ internal static class Owners
 
     private static void Dispose(PathRun path, Symbol owner, List<Symbol> content)
     {
-        content.ForEach(copy => Ledger.Complete(path, copy));
+        content.ForEach(copy => CopyEvents.Complete(path, copy));
         foreach (var counted in content.Where(copy => !path.State[copy].Obligation!.Layout.NeedsRelease))
-            Ledger.Note(path, counted, Progress.Subtracted);
+            CopyEvents.Note(path, counted, Progress.Subtracted);
         foreach (var (field, _) in OwnedFieldsOfNew(path.State, owner))
         {
             path.State.Set(owner, field, Value.Null);

@@ -28,7 +28,7 @@ internal static class PayloadCopies
         var isFormatted = result is Symbol { Formula.Function: "format" };
         var copied = isFormatted ? Array.FindAll(sources, IsText) : sources;
         var copy = Acquire(path, copied) ?? result;
-        Recipients.NoteCopy(path, copy, copied);
+        PassedValues.NoteCopy(path, copy, copied);
         return copy;
 
         bool IsText(Value source) => source is Symbol { Type: { } type } && type.IsSubtypeOf(((Symbol)result).Type!);
@@ -45,7 +45,7 @@ internal static class PayloadCopies
         }
 
         if (DestinationOf(state, target) is { } buffer && buffer.Has(TypeTraits.Growing | TypeTraits.ByteBuffer))
-            Recipients.NoteWrite(path, buffer, sources);
+            PassedValues.NoteWrite(path, buffer, sources);
         if (!HasUncountedBytes(state, sources) || DestinationOf(state, target) is not { } destination)
             return;
 

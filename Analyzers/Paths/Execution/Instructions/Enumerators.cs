@@ -12,7 +12,7 @@ internal static class Enumerators
         if (state[sequence].Behavior is Iterator or CopySource { Layout.IsLazy: true })
             return state.Create(new() { Behavior = state[sequence].Behavior });
         if (path.Instruction.Site is null)
-            Ledger.Use(path, sequence, UseKind.Object);
+            CopyEvents.Use(path, sequence, UseKind.Object);
         if (state[sequence].Behavior is ListCursor)
             return sequence;
         if (

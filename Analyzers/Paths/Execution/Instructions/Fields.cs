@@ -121,7 +121,7 @@ internal static class Fields
     public static void RaiseStore(PathRun path, Store store)
     {
         CountedCollections.NoteSampledChange(path, store);
-        Recipients.NoteStore(path, store);
+        PassedValues.NoteStore(path, store);
 
         // An empty owner matters too, because it may be filled later.
         var mayMatter =

@@ -142,7 +142,7 @@ internal static class Interpreter
                 Lists.Insert(path, first, path.Argument(1), path.Argument(2));
                 break;
             case OpCode.Report or OpCode.Release or OpCode.Transfer or OpCode.Dispose:
-                Ledger.Account(path, first, instruction.Get<Accounting>());
+                CopyEvents.Account(path, first, instruction.Get<Accounting>());
                 break;
             case OpCode.WritePayload:
                 PayloadCopies.Write(path, first, path.Arguments(1));
@@ -151,7 +151,7 @@ internal static class Interpreter
                 Containers.Overflow(path.State, first);
                 break;
             case OpCode.Reserve:
-                Ledger.Reserve(path, first);
+                CopyEvents.Reserve(path, first);
                 break;
             case OpCode.Change:
                 Sizes.Change(path, first);
@@ -161,10 +161,10 @@ internal static class Interpreter
                 break;
             case OpCode.Refuse:
                 if (instruction.Data is not Func<bool> isRefusal || isRefusal())
-                    Ledger.Refuse(path, first);
+                    CopyEvents.Refuse(path, first);
                 break;
             case OpCode.Use:
-                Ledger.Use(path, first, instruction.Get<UseKind>());
+                CopyEvents.Use(path, first, instruction.Get<UseKind>());
                 break;
             case OpCode.Suspend:
                 Tasks.Suspend(path);

@@ -186,7 +186,7 @@ internal static class Lists
         var store = new Store(list, null, null, item);
 
         // A new list that does not know its elements cannot carry them to a later store.
-        Recipients.Note(path, [item], Recipient.Storage);
+        PassedValues.Note(path, [item], Recipient.Storage);
         foreach (var check in path.Explorer.Options.Counter is null ? [] : path.Checks)
             check.OnUntrackedStore(path, store);
     }

@@ -8,12 +8,12 @@ namespace MemTrace.Tool.Fixing.Registering;
 /// <summary>Puts each annotated cache into the trace: with a gauge for its counter and a <c>CountedCache</c> watch, or else with a <c>Cache</c> watch.</summary>
 /// <param name="registrations">Writes the calls.</param>
 /// <param name="tried">The fields that the fixes of warnings have watched, or say why they could not.</param>
-internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary<WatchedField, string?> tried)
+internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary<FieldId, string?> tried)
 {
     public bool HasRun { get; private set; }
 
     /// <summary>The storage that it has watched.</summary>
-    public HashSet<WatchedField> Watched { get; } = [];
+    public HashSet<FieldId> Watched { get; } = [];
 
     /// <summary>About the caches whose bytes may still be missing from the trace.</summary>
     public List<string> Notes { get; } = [];
@@ -22,7 +22,7 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
     {
         HasRun = true;
         var graph = holders.NewGraph(default);
-        var (counts, wrapped) = (new CacheCounts(graph), WrappedCache.AllIn(graph, holders.Projects.Projects));
+        var (counts, wrapped) = (new CacheStorageCounts(graph), WrappedCache.AllIn(graph, holders.Projects.Projects));
         Notes.AddRange(
             counts
                 .WithoutStorage()
@@ -36,14 +36,14 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
             .Where(cache => cache.ToGauge is not null)
             .DistinctBy(cache => cache.ToGauge)
             .ToDictionary(cache => cache.ToGauge!, cache => cache.Storage.Name);
-        Dictionary<WatchedField, string> refused = [];
+        Dictionary<FieldId, string> refused = [];
         solution = await registrations.GaugeAsync(solution, counters, (counter, reason) => refused[counter] = reason);
 
-        Dictionary<WatchedField, CacheWatch> storage = [];
+        Dictionary<FieldId, CacheWatch> storage = [];
         foreach (var cache in caches)
         {
             var kind = KindOfWatch(cache, cache.ToGauge is { } counter ? refused.GetValueOrDefault(counter) : null);
-            foreach (var field in cache.Unwatched.Select(WatchedField.Of).Where(field => !tried.ContainsKey(field)))
+            foreach (var field in cache.Unwatched.Select(FieldId.Of).Where(field => !tried.ContainsKey(field)))
                 storage[field] = kind;
         }
 
@@ -51,7 +51,7 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
         solution = await registrations.WatchCachesAsync(solution, storage, (field, reason) =>
         {
             Watched.Remove(field);
-            if (wrapped.Exists(wrapper => WatchedField.Of(wrapper.Field) == field))
+            if (wrapped.Exists(wrapper => FieldId.Of(wrapper.Field) == field))
                 return;
             var effect =
                 storage[field] == CacheWatch.Cache
@@ -61,7 +61,7 @@ internal sealed class CachePass(Registrations registrations, IReadOnlyDictionary
         });
         Notes.AddRange(
             from wrapper in wrapped
-            where !wrapper.IsTraced && !Watched.Contains(WatchedField.Of(wrapper.Field))
+            where !wrapper.IsTraced && !Watched.Contains(FieldId.Of(wrapper.Field))
             select wrapper.Advice
         );
         return solution;

@@ -93,7 +93,7 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
                 : row.WasCounted;
     }
 
-    private bool IsWatchedAsCache(ISymbol field) => caches.Watched.Contains(WatchedField.Of(field));
+    private bool IsWatchedAsCache(ISymbol field) => caches.Watched.Contains(FieldId.Of(field));
 
     private static List<LargeHolder> LargeAmong(IEnumerable<Row> rows) =>
         [
@@ -125,7 +125,7 @@ internal sealed class MeasuredPass(Registrations registrations, CachePass caches
         );
         return await registrations.WatchHoldersAsync(
             solution,
-            new Dictionary<WatchedField, Holder?> { [WatchedField.Of(field)] = holder },
+            new Dictionary<FieldId, Holder?> { [FieldId.Of(field)] = holder },
             (_, reason) => _tried[measured] = reason
         );
     }

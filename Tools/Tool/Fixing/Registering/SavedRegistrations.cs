@@ -13,9 +13,9 @@ internal sealed class SavedRegistrations(SolutionEdits edits, CrowdedClasses cro
 {
     protected override Task<Solution> ApplyAsync(
         Solution solution,
-        WatchedField[] fields,
-        Func<WatchedField, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
-        Action<WatchedField, string> refuse
+        FieldId[] fields,
+        Func<FieldId, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
+        Action<FieldId, string> refuse
     ) =>
         CompilerErrors.ApplyWithoutNewAsync(
             solution,

@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Paths.Execution;
 
 /// <summary>Notes which values other code has got, because that code may subtract their size.</summary>
 /// <remarks>Code may store bytes first and count them afterwards, so this is noted for every value, and not only for copies.</remarks>
-internal static class Recipients
+internal static class PassedValues
 {
     /// <summary>A store says more than a doubt. Null if no other code has any of the values.</summary>
     public static Recipient? Of(State state, IEnumerable<Symbol> values) =>

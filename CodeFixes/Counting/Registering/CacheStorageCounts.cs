@@ -11,7 +11,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>Says for the storage of each annotated cache what counts it, and whether a trace has its bytes.</summary>
-internal sealed class CacheCounts
+internal sealed class CacheStorageCounts
 {
     private readonly FlowGraph _graph;
     private readonly List<AccessSlot> _storage;
@@ -21,7 +21,7 @@ internal sealed class CacheCounts
     private readonly Pins _pins;
     private List<CacheCount>? _all;
 
-    public CacheCounts(FlowGraph graph)
+    public CacheStorageCounts(FlowGraph graph)
     {
         (_graph, _watches, _traceInputs, _pins) = (graph, new(graph), new(graph), new(graph));
         _storage = CacheStorage.FieldsIn(graph).FindAll(slot => !graph.Shapes.ProjectOf(slot.Field!)!.IsTest);
@@ -149,10 +149,10 @@ internal sealed record CacheCount(ISymbol Storage, IReadOnlyList<ISymbol> Unwatc
     public bool MayHaveGauge { get; init; }
 
     /// <summary>The counter, if it needs a gauge and is declared in the source.</summary>
-    public WatchedField? ToGauge =>
+    public FieldId? ToGauge =>
         !IsInTrace
         && !MayHaveGauge
         && Counter is (IFieldSymbol or IPropertySymbol) and { Locations: [{ IsInSource: true }, ..] }
-            ? WatchedField.Of(Counter)
+            ? FieldId.Of(Counter)
             : null;
 }

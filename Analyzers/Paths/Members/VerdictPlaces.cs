@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Paths.Members;
 
 /// <summary>Keeps a verdict in the type that was checked, because an editor drops a finding that lies in another file.</summary>
-internal static class OwnCode
+internal static class VerdictPlaces
 {
     /// <summary>
     /// Moves a verdict that lies in another type to a place where this member has had the copy. Null if there is none, because then

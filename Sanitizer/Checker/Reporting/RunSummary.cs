@@ -1,7 +1,7 @@
 namespace MemTrace.Sanitizer.Reporting;
 
 /// <summary>The text that a run prints at its end.</summary>
-internal static class Summary
+internal static class RunSummary
 {
     private const int MaxLeaks = 20;
     private const int MaxRoutes = 5;

@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Contracts.Lookup;
 
-internal static class Candidates
+internal static class Preference
 {
     /// <summary>The candidates that meet the condition, or all of them if none does.</summary>
     public static List<T> Prefer<T>(this IEnumerable<T> candidates, Func<T, bool> condition)

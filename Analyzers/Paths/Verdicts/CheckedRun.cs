@@ -5,7 +5,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Verdicts;
 
 /// <summary>One exploration of an entry function, with the checks that have watched it.</summary>
-internal sealed record Run(Exploration Exploration, CheckSet Checks)
+internal sealed record CheckedRun(Exploration Exploration, CheckSet Checks)
 {
     public CopyLog Copies => Exploration.Copies;
 
@@ -13,7 +13,7 @@ internal sealed record Run(Exploration Exploration, CheckSet Checks)
 
     public Effort Effort => Exploration.Effort;
 
-    public static Run Of(Function entry, ExecutionOptions options)
+    public static CheckedRun Of(Function entry, ExecutionOptions options)
     {
         var checks = new CheckSet();
         return new(Explorer.Explore(entry, options, checks.InOrder()), checks);

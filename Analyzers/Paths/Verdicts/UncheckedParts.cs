@@ -5,21 +5,21 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Verdicts;
 
 /// <summary>Finds what an exploration has not checked, so that it gets a verdict too.</summary>
-internal static class Gaps
+internal static class UncheckedParts
 {
     /// <summary>The copies that were lost from sight.</summary>
-    public static IEnumerable<Verdict> AbandonedCopies(Run run, Site member) =>
+    public static IEnumerable<Verdict> AbandonedCopies(CheckedRun run, Site member) =>
         run.Copies.Abandoned.GroupBy(lost => lost.Origin?.Site, (_, same) => Undecided(run, same.First(), member));
 
     /// <summary>No caller can make up for what a member does between two of its own statements.</summary>
-    public static IEnumerable<Verdict> OwnDoubts(Run run, Site member) =>
+    public static IEnumerable<Verdict> OwnDoubts(CheckedRun run, Site member) =>
         run.Copies.Doubts.GroupBy(
             use => use.Doubt.Site,
             (_, same) => Undecided(run, same.First(), member) with { IsManifest = true }
         );
 
     /// <summary>The verdict for code that no path has run. Null if there is none that matters.</summary>
-    public static Verdict? UnexploredCode(Run run, Site member) =>
+    public static Verdict? UnexploredCode(CheckedRun run, Site member) =>
         run.Effort.RanOutOfBudget ? Verdict.Undecided(null, Doubt.OutOfBudget(member), member)
         : Unreached(run) is { } site
             ? Verdict.Undecided(
@@ -30,7 +30,7 @@ internal static class Gaps
         : null;
 
     /// <summary>The verdict for a copy whose paths are all cut off or endless. Null if there is none.</summary>
-    public static Verdict? EndlessLife(Run run, Site member) =>
+    public static Verdict? EndlessLife(CheckedRun run, Site member) =>
         Unfinished(run) is { } held
             ? Verdict.Undecided(
                 new(held, held.Site, 0),
@@ -40,7 +40,7 @@ internal static class Gaps
             : null;
 
     /// <summary>A source that has made a copy to which nothing has happened on any path.</summary>
-    private static Acquisition? Unfinished(Run run)
+    private static Acquisition? Unfinished(CheckedRun run)
     {
         HashSet<Acquisition> finished = [.. run.Copies.Settled.Keys, .. run.Copies.Finished];
         return run.Copies.Abandoned.Count > 0
@@ -54,7 +54,7 @@ internal static class Gaps
     }
 
     /// <summary>Code that matters and that a bound may have kept every path out of.</summary>
-    public static Site? Unreached(Run run)
+    public static Site? Unreached(CheckedRun run)
     {
         var member = run.Coverage.Entered.Keys.FirstOrDefault(function => function.Kind != FunctionKind.Synthetic);
         return FirstUnreached(run, (instruction, function) =>
@@ -63,7 +63,7 @@ internal static class Gaps
     }
 
     /// <summary>The first matching code in the functions that were entered, and that no path has run.</summary>
-    public static Site? FirstUnreached(Run run, Func<Instruction, Function, bool> matches)
+    public static Site? FirstUnreached(CheckedRun run, Func<Instruction, Function, bool> matches)
     {
         var written = run.Coverage.Entered.Where(entered => entered.Key.Kind != FunctionKind.Synthetic);
         foreach (var (function, covered) in written.Select(entered => (entered.Key, entered.Value)))
@@ -81,13 +81,13 @@ internal static class Gaps
         return null;
     }
 
-    private static Verdict Undecided(Run run, (Origin? Origin, Doubt Doubt) copy, Site member) =>
+    private static Verdict Undecided(CheckedRun run, (Origin? Origin, Doubt Doubt) copy, Site member) =>
         Verdict.Undecided(copy.Origin, copy.Doubt, member) with
         {
             Variable = run.Copies.NameOf(copy.Origin),
         };
 
-    private static bool MustBeReached(OpCode op, Function function, bool isMember, Run run)
+    private static bool MustBeReached(OpCode op, Function function, bool isMember, CheckedRun run)
     {
         var wasCut = run.Effort.Took(Shortcuts.Cut);
         var wasCutWithCopies = wasCut && run.Copies.Acquisitions.Count > 0;

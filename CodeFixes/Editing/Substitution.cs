@@ -8,7 +8,7 @@ using static MemTrace.CodeFixes.Editing.NewStatement;
 namespace MemTrace.CodeFixes.Editing;
 
 /// <summary>Substitutes parts of expressions, and moves values into and out of variables.</summary>
-internal static class Expressions
+internal static class Substitution
 {
     /// <summary>The text of some code with other text for its outermost parts that have one.</summary>
     /// <param name="code">The code.</param>

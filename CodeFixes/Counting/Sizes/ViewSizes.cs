@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>A view keeps its whole buffer alive. Its length is its size only if it is known to cover that buffer.</summary>
-internal static class Views
+internal static class ViewSizes
 {
     public const string WhySliceHasNoSize =
         "A slice keeps its whole buffer alive, so its length is not its size. Keep an array, or count that buffer by hand.";
@@ -33,7 +33,7 @@ internal static class Views
             CastExpressionSyntax cast => IsWhole(fault, cast.Expression),
             LiteralExpressionSyntax or DefaultExpressionSyntax => true,
             _ when code == fault.Value && fault is { Subject: SubjectKind.Copy, KindOfHolder: null } => true,
-            _ when Expressions.ValueOf(fault, code) is { } value => IsWhole(fault, value),
+            _ when Substitution.ValueOf(fault, code) is { } value => IsWhole(fault, value),
             _ => fault.TypeOf(code) is IArrayTypeSymbol or { SpecialType: SpecialType.System_String },
         };
 }

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Execution;
 
 /// <summary>Finds the bytes that a report, release or transfer is about, raises the event, and notes the progress.</summary>
-internal static class Ledger
+internal static class CopyEvents
 {
     public static void Account(PathRun path, Value value, Accounting how)
     {
@@ -17,7 +17,7 @@ internal static class Ledger
         if (how.Form == ArgumentForm.Number)
             return;
         if (path.Instruction.Op is OpCode.Transfer or OpCode.Release)
-            Recipients.Note(path, [value], Recipient.Storage);
+            PassedValues.Note(path, [value], Recipient.Storage);
         if (
             path.Explorer.Options.Counter is not null
             && path.Instruction.Op == OpCode.Transfer

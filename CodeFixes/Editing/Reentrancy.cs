@@ -5,7 +5,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.CodeFixes.Editing;
 
 /// <summary>Tells whether other members of the class can run in the middle of some code, and change its fields.</summary>
-internal static class OwnCode
+internal static class Reentrancy
 {
     /// <summary>Any call into the program may lead back. A cache's lender and a .NET member without a delegate are presumed not to.</summary>
     public static bool MayRunIn(Fault fault, SyntaxNode code) =>
