@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
-using MemTrace.Analyzers.Paths.Models;
 using MemTrace.Analyzers.Tests.Rules;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -54,10 +53,6 @@ public sealed class CollectionTableTests
     [InlineData("", "Read  Peek")]
     public void BadRow_IsQuotedInTheError(string header, string row) =>
         Assert.Contains(row, Assert.Throws<FormatException>(() => new CollectionTable(header + row)).Message);
-
-    [Fact]
-    public void MisspelledTagOfTheModels_IsAnError() =>
-        Assert.Throws<ArgumentException>(() => ModelTable.Shipped.HasTag("puer", "Math", "Min"));
 
     [Theory]
     [InlineData("public void Add(int id) => _items.Shuffle(Pages.Get(id).ToArray());")]

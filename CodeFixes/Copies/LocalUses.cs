@@ -108,7 +108,7 @@ internal static class LocalUses
         value.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
         && fault.SymbolOf(call) is IMethodSymbol method
         && method.IsLibrary()
-        && ModelTable.Shipped.HasTag("reads", method.ContainingType.Name, method.Name)
+        && ModelTable.Shipped.HasTag(ModelTag.Reads, method.ContainingType.Name, method.Name)
         && fault.TypeOf(ValueOf.Outermost(call, fault.Source.Model, fault.Source.Contracts, fault.CancellationToken))
             is { } result
         && (result.SpecialType == SpecialType.System_Void || PlainTypes.IsScalar(result));

@@ -83,7 +83,7 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
         return !mayWrite
             && (
                 method.ContainingType.Name == nameof(MemoryExtensions)
-                || ModelTable.Shipped.HasTag("pure", method.ContainingType.Name, method.Name)
+                || ModelTable.Shipped.HasTag(ModelTag.Pure, method.ContainingType.Name, method.Name)
             );
     }
 

@@ -9,10 +9,26 @@ namespace MemTrace.Analyzers.Tests.Paths.Models;
 public sealed class ByteMemberTests
 {
     /// <summary>The rows that say what a member does with bytes.</summary>
-    private static readonly string[] s_tags =
+    private static readonly ModelTag[] s_tags =
     [
-        .. "copies encodes serializes feeds redirects writes appends fills parses extracts decodes advances".Split(' '),
-        .. "wraps opens reads consumes keeps addresses".Split(' '),
+        ModelTag.Copies,
+        ModelTag.Encodes,
+        ModelTag.Serializes,
+        ModelTag.Feeds,
+        ModelTag.Redirects,
+        ModelTag.Writes,
+        ModelTag.Appends,
+        ModelTag.Fills,
+        ModelTag.Parses,
+        ModelTag.Extracts,
+        ModelTag.Decodes,
+        ModelTag.Advances,
+        ModelTag.Wraps,
+        ModelTag.Opens,
+        ModelTag.Reads,
+        ModelTag.Consumes,
+        ModelTag.Keeps,
+        ModelTag.Addresses,
     ];
 
     private static readonly Type[] s_buffers =

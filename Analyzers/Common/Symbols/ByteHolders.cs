@@ -11,7 +11,7 @@ internal static class ByteHolders
     {
         if (type is null || !IsSystem(type))
             return false;
-        var hasLength = type is IArrayTypeSymbol || ModelTable.Shipped.HasTag("holds", type.Name, "*");
+        var hasLength = type is IArrayTypeSymbol || ModelTable.Shipped.HasTag(ModelTag.Holds, type.Name, "*");
         return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element) || IsPlainStruct(element));
     }
 

@@ -11,5 +11,5 @@ internal static class SerializedTypes
         && type.GetMembers()
             .Append(type)
             .SelectMany(member => member.GetAttributes())
-            .Any(attribute => ModelTable.Shipped.HasTag("omits", attribute.AttributeClass?.Name ?? "", "*"));
+            .Any(attribute => ModelTable.Shipped.HasTag(ModelTag.Omits, attribute.AttributeClass?.Name ?? "", "*"));
 }

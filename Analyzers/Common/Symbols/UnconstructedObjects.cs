@@ -31,7 +31,7 @@ internal sealed class UnconstructedObjects(IEnumerable<Compilation> projects, Ca
     private static bool IsDeserialized(INamedTypeSymbol type) =>
         type.IsSerializable
         || type.GetAttributes()
-            .Any(attribute => ModelTable.Shipped.HasTag("restores", attribute.AttributeClass?.Name ?? "", "*"));
+            .Any(attribute => ModelTable.Shipped.HasTag(ModelTag.Restores, attribute.AttributeClass?.Name ?? "", "*"));
 
     /// <summary>A base class that clones itself clones its subclasses too.</summary>
     private static bool MayBeOneObject(ITypeSymbol one, ITypeSymbol other) =>

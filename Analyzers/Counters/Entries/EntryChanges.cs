@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Counters.Members;
 using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -75,8 +76,8 @@ internal sealed class EntryChanges(Func<ISymbol?, bool> isLender, LoweringContex
         MemberOperations.OperationOf(call)
             is { Effect: CollectionEffect.Remove }
                 or { MayChange: true, IsPresumed: false }
-        || MemberOperations.HasTag(call, "writes")
-        || MemberOperations.HasTag(call, "resizes");
+        || MemberOperations.HasTag(call, ModelTag.Writes)
+        || MemberOperations.HasTag(call, ModelTag.Resizes);
 
     private List<EntryChange> InCallee(IInvocationOperation call)
     {

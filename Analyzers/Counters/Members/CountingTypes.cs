@@ -122,7 +122,7 @@ internal static class CountingTypes
 
     public static bool IsCollection(ITypeSymbol type) =>
         FrameworkTypes.IsSystem(type)
-            ? type.IsReferenceType && ModelTable.Shipped.HasTag("counts", type.Name, "*")
+            ? type.IsReferenceType && ModelTable.Shipped.HasTag(ModelTag.Counts, type.Name, "*")
             : OwnQueues.IsQueue(type);
 
     /// <summary>Whether code that has a collection under this type can insert or remove elements.</summary>
@@ -131,7 +131,7 @@ internal static class CountingTypes
         || type.SelfAndBases().Any(part => part.MetadataName == "ICollection`1");
 
     private static bool IsViewOf(IFieldSymbol view, IFieldSymbol collection, LoweringContext context) =>
-        ModelTable.Shipped.HasTag("views", view.Type.Name, "*")
+        ModelTable.Shipped.HasTag(ModelTag.Views, view.Type.Name, "*")
         && context
             .Fields.AssignedValues(view)
             .Any(value =>

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Execution;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -22,8 +23,8 @@ internal static class Refusals
     private static bool? IsBounded(IOperation? creation, LoweringContext context) =>
         creation switch
         {
-            IInvocationOperation call when MemberOperations.HasTag(call, "caps") => !ChannelWrites.Drops(context, call),
-            IInvocationOperation call when MemberOperations.HasTag(call, "uncapped") => false,
+            IInvocationOperation call when MemberOperations.HasTag(call, ModelTag.Caps) => !ChannelWrites.Drops(context, call),
+            IInvocationOperation call when MemberOperations.HasTag(call, ModelTag.Uncapped) => false,
             IObjectCreationOperation { Constructor: { } made } when made.IsLibrary() => made.Parameters.Any(one =>
                 one.Type.SpecialType == SpecialType.System_Int32
             ),

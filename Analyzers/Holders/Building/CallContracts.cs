@@ -56,11 +56,11 @@ internal static class CallContracts
         Enumerable.Range(0, method.Parameters.Length + 1).Where(port => project.IsSource(method, port));
 
     public static bool Reserves(this MemberContract contract, IMethodSymbol method) =>
-        contract.ReturnsReservation(method) || (MemberContract.TakesNumber(method) && method.HasTag("reserves"));
+        contract.ReturnsReservation(method) || (MemberContract.TakesNumber(method) && method.HasTag(ModelTag.Reserves));
 
     /// <summary>Whether a library member neither stores the argument nor writes payload to it.</summary>
     public static bool IsAuxiliary(this IParameterSymbol parameter) =>
-        ModelTable.Shipped.HasTag("auxiliary", parameter.ContainingType.Name, parameter.Name)
+        ModelTable.Shipped.HasTag(ModelTag.Auxiliary, parameter.ContainingType.Name, parameter.Name)
         || CollectionMembers.RoleOf(parameter) == ArgumentRole.Probe;
 
     /// <summary>Whether a library member puts an argument into its collection.</summary>
@@ -70,7 +70,7 @@ internal static class CallContracts
     public static bool OnlyRemoves(this IMethodSymbol method) => method.Operation()?.Effect == CollectionEffect.Remove;
 
     /// <summary>Whether a row of the models names a library member, or the member that it overrides.</summary>
-    public static bool HasTag(this IMethodSymbol method, string tag) =>
+    public static bool HasTag(this IMethodSymbol method, ModelTag tag) =>
         ModelTable.Shipped.HasTag(
             tag,
             method.ContainingType.Name,

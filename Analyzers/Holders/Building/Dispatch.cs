@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -17,7 +18,7 @@ internal sealed class Dispatch(FlowGraph graph)
     public static bool IsCallback(IMethodSymbol method) =>
         method is { ContainingType.TypeKind: TypeKind.Interface, Parameters.IsEmpty: false }
         && ValueShape.ElementOf(method.ContainingType) is null
-        && !method.HasTag("consumes");
+        && !method.HasTag(ModelTag.Consumes);
 
     public static bool MayHaveEqualArguments(ITypeSymbol one, ITypeSymbol other) =>
         ValueShape.ArgumentsOf(one).Zip(ValueShape.ArgumentsOf(other), MayBeEqual).All(fits => fits);

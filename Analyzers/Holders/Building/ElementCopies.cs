@@ -1,4 +1,5 @@
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -52,7 +53,7 @@ internal static class ElementCopies
     {
         var decoded =
             from term in Graphs.Closure([element], OperandsOf)
-            where term.ResultOf?.Call.Method.HasTag("decodes") == true
+            where term.ResultOf?.Call.Method.HasTag(ModelTag.Decodes) == true
             from origin in term.In.SelectMany(read => read.From.Origins())
             select origin;
         var measured =

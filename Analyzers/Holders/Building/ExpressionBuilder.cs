@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Lowering;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -47,7 +48,7 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 Type: IPointerTypeSymbol,
                 Operand.Type.SpecialType: SpecialType.System_IntPtr
             } cast => _addresses.Of(cast.Operand, cast.Type),
-            IInvocationOperation call when call.TargetMethod.IsLibrary() && call.TargetMethod.HasTag("addresses") =>
+            IInvocationOperation call when call.TargetMethod.IsLibrary() && call.TargetMethod.HasTag(ModelTag.Addresses) =>
                 _addresses.Invoke(call),
             IInvocationOperation call => CompiledOut.Is(call) ? null : member.Calls.Invoke(call),
             IObjectCreationOperation creation => Initialize(member.Calls.Create(creation), creation.Initializer),

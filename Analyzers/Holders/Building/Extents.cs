@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -25,7 +26,7 @@ internal sealed class Extents(GraphWriter writer)
                     or "newSize"
                     or "sourceBytesToCopy"
             }
-        && (argument.Parameter.ContainingSymbol as IMethodSymbol)?.HasTag("drops") != true;
+        && (argument.Parameter.ContainingSymbol as IMethodSymbol)?.HasTag(ModelTag.Drops) != true;
 
     public Extent OfCall(IMethodSymbol method, IReadOnlyList<IArgumentOperation> arguments)
     {
@@ -38,7 +39,7 @@ internal sealed class Extents(GraphWriter writer)
         return arguments.FirstOrDefault(IsLength)?.Value is { } length
                 ? OrPiece(
                     new SliceLength(writer.Function, buffer).Between(null, length),
-                    method.HasTag("advances") || SkipsBytes(start),
+                    method.HasTag(ModelTag.Advances) || SkipsBytes(start),
                     length
                 )
             : start is null ? Extent.Whole

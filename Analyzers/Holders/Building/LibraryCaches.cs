@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Projects;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -17,7 +18,7 @@ internal static class LibraryCaches
         select method;
 
     public static bool Retrieves(IMethodSymbol method) =>
-        CacheLibraries.Includes(method.ContainingAssembly?.Name) && method.HasTag("retrieves");
+        CacheLibraries.Includes(method.ContainingAssembly?.Name) && method.HasTag(ModelTag.Retrieves);
 
     /// <summary>The cached value is the result or an <c>out</c> argument.</summary>
     public static bool IsSource(IMethodSymbol method, int port) =>

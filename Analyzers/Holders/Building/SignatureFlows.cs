@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Collections;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -14,7 +15,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 
     public void Build()
     {
-        if (!call.IsConstructor || call.Method.HasTag("processes"))
+        if (!call.IsConstructor || call.Method.HasTag(ModelTag.Processes))
             AddInput(call.Arguments[0], _open.ContainingType, port: 0);
         foreach (var parameter in _open.Parameters)
         {
@@ -77,7 +78,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 
         var stored = Gather(collection, port => port != target);
         foreach (var one in collection is IArrayTypeSymbol ? CollectionsIn(receiver) : [receiver])
-            writer.Link(stored, one, EdgeKind.Write, isPossible: !operation.Inserts || call.Method.HasTag("weak"));
+            writer.Link(stored, one, EdgeKind.Write, isPossible: !operation.Inserts || call.Method.HasTag(ModelTag.Weak));
     }
 
     /// <summary><c>AddToAny([_fast, _slow], page)</c> stores into the collections from which its array was made.</summary>
@@ -134,7 +135,7 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
             : isTakenOut ? Allocation.Removed
             : Allocation.None;
         // set.Remove(item) on an immutable set returns nothing of its argument.
-        var onlySelects = call.Method.OnlyRemoves() || call.Method.HasTag("selects");
+        var onlySelects = call.Method.OnlyRemoves() || call.Method.HasTag(ModelTag.Selects);
         var parts = Gather(declared, port => port == call.Self || !onlySelects);
         writer.Link(parts, result, isNew || isTakenOut ? EdgeKind.Collect : EdgeKind.Move);
     }

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Paths.Ir;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Term = (Microsoft.CodeAnalysis.IOperation? Number, double Factor);
@@ -152,12 +153,12 @@ internal sealed class SliceLength(FlowFunction function, IOperation? buffer)
     private static bool IsSmallLimit(object? constant) => constant is > 1 and <= Constants.MaxSmallLength;
 
     private static bool IsSizeOfType(IOperation? number) =>
-        number is ISizeOfOperation || (number is IInvocationOperation call && call.TargetMethod.HasTag("sizes"));
+        number is ISizeOfOperation || (number is IInvocationOperation call && call.TargetMethod.HasTag(ModelTag.Sizes));
 
     private static IEnumerable<IOperation> UpperBoundsOf(IOperation? number) =>
         number is IInvocationOperation { TargetMethod: var method } call
         && method.IsLibrary()
-        && method.HasTag("bounds")
+        && method.HasTag(ModelTag.Bounds)
             ? call
                 .Arguments.Where(bound => bound.Parameter!.Name is not ("min" or "value"))
                 .Select(bound => bound.Value)

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -89,7 +90,7 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
     /// <summary>An <c>await foreach</c> waits for the call that makes its sequence, which may keep its arguments until the loop ends.</summary>
     private void AwaitElements(IForEachLoopOperation loop, Node? sequence)
     {
-        while (sequence?.ResultOf is var (wrapper, _) && wrapper.Method.HasTag("forwards"))
+        while (sequence?.ResultOf is var (wrapper, _) && wrapper.Method.HasTag(ModelTag.Forwards))
             sequence = wrapper.Arguments[wrapper.Self];
         var wait = HoldVariables(loop, SinkKind.Await, sequence);
         var arguments = sequence?.ResultOf?.Call.Arguments.Skip(1) ?? [];

@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Building;
@@ -16,16 +17,16 @@ internal sealed class TaskBuilder(MemberBuilder member, GraphWriter writer)
         var isLibrary = !writer.Graph.Shapes.HasSource(method);
         var startsWork =
             (method is { IsAsync: true, ReturnsVoid: true } && !MemberBuilder.IsHiddenTask(method))
-            || (isLibrary && method.HasTag("starts"));
+            || (isLibrary && method.HasTag(ModelTag.Starts));
         var mayRun =
             method.IsAsync
             || method.IsAbstract
             || method.MethodKind == MethodKind.DelegateInvoke
-            || (isLibrary && !method.HasTag("completed"));
+            || (isLibrary && !method.HasTag(ModelTag.Completed));
         if (!startsWork && !(mayRun && method.ReturnType.IsTask()))
             return;
 
-        if (isLibrary && method.HasTag("races"))
+        if (isLibrary && method.HasTag(ModelTag.Races))
             _races.Add(call);
 
         var task = startsWork ? writer.Sink(SinkKind.Task) : call.Results[0];

@@ -21,7 +21,7 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
 
     /// <summary>Nothing for a type that cannot grow.</summary>
     private static IEnumerable<ITypeSymbol> ElementsOf(ITypeSymbol type) =>
-        type is INamedTypeSymbol && Is(type, "collects") && !Is(type, "closed")
+        type is INamedTypeSymbol && Is(type, ModelTag.Collects) && !Is(type, ModelTag.Closed)
             ? type.SelfAndBases().Where(IsSystem).SelectMany(ValueShape.ArgumentsOf)
             : [];
 
@@ -32,13 +32,13 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
         var keepsNothing =
             type.TypeKind is TypeKind.Delegate or TypeKind.Pointer
             || onlyTakesValues
-            || ModelTable.Shipped.HasTag("empty", type.Name, "*");
+            || ModelTable.Shipped.HasTag(ModelTag.Empty, type.Name, "*");
         return keepsNothing ? [] : ValueShape.ArgumentsOf(type);
     }
 
     private static bool IsByteBuilder(ITypeSymbol type) =>
         type is INamedTypeSymbol
-        && type.SelfAndBases().Any(part => HasTag(part, "builds") && ValueShape.ArgumentsOf(part).All(IsByte));
+        && type.SelfAndBases().Any(part => HasTag(part, ModelTag.Builds) && ValueShape.ArgumentsOf(part).All(IsByte));
 
     private bool HasBuffer(ITypeSymbol element) =>
         ContentsOf(element)
@@ -55,7 +55,7 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
 
     private static bool IsBuffer(ITypeSymbol type, Func<ITypeSymbol, bool> isUnit) =>
         IsByteBuilder(type)
-        || ((type is IArrayTypeSymbol || HasTag(type, "buffers")) && ValueShape.ArgumentsOf(type).All(isUnit));
+        || ((type is IArrayTypeSymbol || HasTag(type, ModelTag.Buffers)) && ValueShape.ArgumentsOf(type).All(isUnit));
 
     private IEnumerable<ITypeSymbol> MembersOf(ITypeSymbol element) =>
         from part in element.SelfAndBases()
@@ -72,8 +72,8 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
 
     private static bool IsByte(ITypeSymbol type) => type.SpecialType == SpecialType.System_Byte;
 
-    private static bool Is(ITypeSymbol type, string tag) => type.SelfAndBases().Any(part => HasTag(part, tag));
+    private static bool Is(ITypeSymbol type, ModelTag tag) => type.SelfAndBases().Any(part => HasTag(part, tag));
 
-    private static bool HasTag(ITypeSymbol type, string tag) =>
+    private static bool HasTag(ITypeSymbol type, ModelTag tag) =>
         ModelTable.Shipped.HasTag(tag, type.Name, "*") && IsSystem(type);
 }

@@ -17,15 +17,15 @@ internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?
             test switch
             {
                 IIsNullOperation absence => IsSubject(absence.Operand) ? false : null,
-                _ when Asked(test, "vacant") => false,
-                _ when Asked(test, "occupied") => true,
+                _ when Asked(test, ModelTag.Vacant) => false,
+                _ when Asked(test, ModelTag.Occupied) => true,
                 _ => comparisons.ValueOf(test),
             };
 
         bool IsSubject(IOperation value) =>
-            isPresent(code.Bare(value)) || isPresent(code.Resolve(value)) || Asked(code.Resolve(value), "amount");
+            isPresent(code.Bare(value)) || isPresent(code.Resolve(value)) || Asked(code.Resolve(value), ModelTag.Amount);
 
-        bool Asked(IOperation query, string tag) =>
+        bool Asked(IOperation query, ModelTag tag) =>
             ExpressionReader.SymbolOf(query) is { ContainingType: { } type } member
             && ModelTable.Shipped.HasTag(tag, type.Name, member.Name)
             && query.ChildOperations.ToList() is [var only]

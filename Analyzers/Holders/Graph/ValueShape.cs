@@ -12,7 +12,7 @@ namespace MemTrace.Analyzers.Holders.Graph;
 internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
 {
     private readonly Dictionary<ITypeSymbol, bool> _related = new(SymbolEqualityComparer.Default);
-    private readonly Dictionary<string, bool> _tags = [];
+    private readonly Dictionary<ModelTag, bool> _tags = [];
     private (AccessPath?, ValueShape)[]? _contents;
     private int? _kindsHeld;
     private bool? _hasCollection;
@@ -34,30 +34,30 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         && Parts is [] or [{ Type.SpecialType: SpecialType.System_Byte }];
 
     /// <summary>It has no storage of its own, like a span or a lazy sequence.</summary>
-    public bool IsView => type is IPointerTypeSymbol || ModelTable.Shipped.HasTag("window", type.Name, "*");
+    public bool IsView => type is IPointerTypeSymbol || ModelTable.Shipped.HasTag(ModelTag.Window, type.Name, "*");
 
     /// <summary>A stream, a writer or a builder.</summary>
-    public bool IsOutput => HasTag("output");
+    public bool IsOutput => HasTag(ModelTag.Output);
 
     /// <summary>A writer whose destination can change.</summary>
-    public bool CanBeRedirected => ModelTable.Shipped.HasTag("redirects", type.Name, "Reset");
+    public bool CanBeRedirected => ModelTable.Shipped.HasTag(ModelTag.Redirects, type.Name, "Reset");
 
     /// <summary>What is written to it stays in memory.</summary>
-    public bool Grows => HasTag("grows") || HasTag("accumulates");
+    public bool Grows => HasTag(ModelTag.Grows) || HasTag(ModelTag.Accumulates);
 
     /// <summary>It is or contains a collection, array or channel of anything but plain values.</summary>
     public bool HasCollection =>
         _hasCollection ??= Contents()
             .Select(content => content.Shape)
             .Any(part =>
-                !part.IsBuffer && (part.Type is IArrayTypeSymbol || part.HasTag("collects") || part.HasTag("lists"))
+                !part.IsBuffer && (part.Type is IArrayTypeSymbol || part.HasTag(ModelTag.Collects) || part.HasTag(ModelTag.Lists))
             );
 
     /// <summary>A channel, or one of its ends.</summary>
-    public bool IsChannel => HasTag("channel");
+    public bool IsChannel => HasTag(ModelTag.Channel);
 
     /// <summary>A collection that is made to be shared by producers and consumers.</summary>
-    public bool IsConcurrent => HasTag("concurrent");
+    public bool IsConcurrent => HasTag(ModelTag.Concurrent);
 
     /// <summary>The <c>Dispose</c> or <c>DisposeAsync</c> method that a <c>using</c> calls.</summary>
     public IMethodSymbol? Disposal =>
@@ -73,7 +73,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
 
     public bool IsAwaitable => !type.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;
 
-    public bool KeepsDelegate => IsQuery || HasTag("defers");
+    public bool KeepsDelegate => IsQuery || HasTag(ModelTag.Defers);
 
     /// <summary>It may compute each element when that is asked for.</summary>
     public bool IsLazy => type.Name is "IEnumerable" or "IAsyncEnumerable" or "ConfiguredCancelableAsyncEnumerable";
@@ -162,9 +162,9 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         other.DerivesFrom(type)
         || (other.Kind == ShapeKind.Object ? SelfAndSubtypes : [this]).Any(own => own.DerivesFrom(other.Type));
 
-    private bool HasTag(string tag) => _tags.TryGetValue(tag, out var known) ? known : _tags[tag] = InheritsTag(tag);
+    private bool HasTag(ModelTag tag) => _tags.TryGetValue(tag, out var known) ? known : _tags[tag] = InheritsTag(tag);
 
-    private bool InheritsTag(string tag) =>
+    private bool InheritsTag(ModelTag tag) =>
         Bases.Any(part => !table.HasSource(part) && ModelTable.Shipped.HasTag(tag, part.Name, "*"));
 
     private static bool IsTuple(ITypeSymbol type) =>
@@ -189,22 +189,22 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
     private ShapeKind Classify() =>
         type switch
         {
-            { IsValueType: true } when HasTag("long") => ShapeKind.Library,
+            { IsValueType: true } when HasTag(ModelTag.Long) => ShapeKind.Library,
             _ when NumericTypes.IsNumeric(type) || type.SpecialType == SpecialType.System_Char => ShapeKind.Number,
             { SpecialType: SpecialType.System_Object } or { TypeKind: TypeKind.TypeParameter or TypeKind.Dynamic } =>
                 ShapeKind.Any,
             { TypeKind: TypeKind.Delegate } or { SpecialType: SpecialType.System_Delegate } => ShapeKind.Delegate,
             { SpecialType: SpecialType.System_Void } or { TypeKind: TypeKind.Error } => ShapeKind.Empty,
-            _ when PlainTypes.IsScalar(type) || HasTag("empty") => ShapeKind.Empty,
+            _ when PlainTypes.IsScalar(type) || HasTag(ModelTag.Empty) => ShapeKind.Empty,
             _ when IsTuple(type) => ShapeKind.Tuple,
             _ when type.IsUnion() => ShapeKind.Container,
             _ when Unions.IsInterface(type) => ShapeKind.Any,
             INamedTypeSymbol when table.HasSource(type) => ShapeKind.Object,
-            _ when HasTag("text") => ShapeKind.Text,
+            _ when HasTag(ModelTag.Text) => ShapeKind.Text,
             _ when IsSequenceOfValues() => Parts[0].Type.SpecialType == SpecialType.System_Char
                 ? ShapeKind.Text
                 : ShapeKind.Bytes,
-            _ when IsOutput || HasTag("binary") => ShapeKind.Bytes,
+            _ when IsOutput || HasTag(ModelTag.Binary) => ShapeKind.Bytes,
             _ when IsSystem(type) && (ArgumentsOf(type).Any() || type.IsTask()) => ShapeKind.Container,
             _ when ProtobufTypes.IsCollection(type) => ShapeKind.Container,
             _ when IsSystem(type) && type.IsUnmanagedType => ShapeKind.Empty,
@@ -216,7 +216,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         Parts is [{ Type: var element }]
         && (element.IsUnmanagedType || element.SpecialType == SpecialType.System_Void)
         && element.Name != "KeyValuePair"
-        && (type is IArrayTypeSymbol || IsView || ElementOf(type) is not null || HasTag("binary"));
+        && (type is IArrayTypeSymbol || IsView || ElementOf(type) is not null || HasTag(ModelTag.Binary));
 }
 
 internal enum ShapeKind

@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.Solving;
@@ -85,6 +86,6 @@ internal static class SizeTransfer
         var reader = ReaderOf(measure);
         var isElement =
             measure.Kind == EdgeKind.Move || reader?.AssociatedSymbol is IPropertySymbol { IsIndexer: true };
-        return measure.From.Shape.IsBuffer && (isElement || reader?.HasTag("decodes") == true);
+        return measure.From.Shape.IsBuffer && (isElement || reader?.HasTag(ModelTag.Decodes) == true);
     }
 }

@@ -76,7 +76,7 @@ internal sealed class LocalBuffers(FlowGraph graph)
                 Node.Allocation: Allocation.New
             }
         && step.Node.Shape is { IsChannel: false, IsConcurrent: false } and ({ Grows: true } or { HasCollection: true })
-        && !ModelTable.Shipped.HasTag("drains", step.Node.Shape.Type.Name, "*");
+        && !ModelTable.Shipped.HasTag(ModelTag.Drains, step.Node.Shape.Type.Name, "*");
 
     private bool IsRewoundIn(FlowFunction function, Node buffer) =>
         RewindsOf(buffer).Exists(rewind => Repeats(function, rewind.Syntax, buffer));
@@ -84,7 +84,7 @@ internal sealed class LocalBuffers(FlowGraph graph)
     /// <summary>A pipe loses what its reader takes. An array that is filled from its start each time has one entry.</summary>
     private static bool Appends(Chain fill) =>
         fill.Arrival.Step.Node is var buffer && buffer.Shape.Grows
-            ? !ModelTable.Shipped.HasTag("drains", buffer.Shape.Type.Name, "*")
+            ? !ModelTable.Shipped.HasTag(ModelTag.Drains, buffer.Shape.Type.Name, "*")
             : buffer.LengthTerms().Any(IsLengthOfPayload) && fill.Frames.Any(WritesAtOffset);
 
     private static bool IsLengthOfPayload(Node term) =>
@@ -145,7 +145,7 @@ internal sealed class LocalBuffers(FlowGraph graph)
     /// <summary>A delegate, or an interface without a body in sight, may do anything with its argument.</summary>
     private bool MayRewind(FlowCall call, int port) =>
         port == call.Self
-            ? call.Method.HasTag("rewinds") || call.Method.OnlyRemoves()
+            ? call.Method.HasTag(ModelTag.Rewinds) || call.Method.OnlyRemoves()
             : call.Method.MethodKind == MethodKind.DelegateInvoke
                 || (!IsSystem(call.Method.ContainingType) && !CalleesOf(call).Any());
 

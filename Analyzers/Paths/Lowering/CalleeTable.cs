@@ -129,7 +129,7 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
 
     public override bool CanFail =>
         _canFail ??= IsLibrary
-            ? ModelTable.Shipped.HasTag("fails", method.ContainingType.Name, method.Name)
+            ? ModelTable.Shipped.HasTag(ModelTag.Fails, method.ContainingType.Name, method.Name)
             : Body is { } body
                 && CallTree.Contains(body, IsFailure, inner => inner.Kind is CalleeKind.Helper or CalleeKind.Source);
 
@@ -189,7 +189,7 @@ internal sealed class MethodCallee(IMethodSymbol method, CalleeKind kind, Loweri
         || (
             instruction is { Op: OpCode.New, Type: SourceType { Symbol: var made } }
             && made.IsException()
-            && !made.SelfAndBases().Any(kind => ModelTable.Shipped.HasTag("misuse", kind.Name, "*"))
+            && !made.SelfAndBases().Any(kind => ModelTable.Shipped.HasTag(ModelTag.Misuse, kind.Name, "*"))
         );
 
     private IParameterSymbol? ParameterFor(int argument) =>

@@ -60,7 +60,7 @@ internal static class Creations
         constructor.Parameters is [var bytes, ..]
         && ByteHolders.IsOne(bytes.Type)
         && constructor.ContainingType.BaseType?.Name == nameof(Stream)
-        && ModelTable.Shipped.HasTag("wraps", constructor.ContainingType.Name, "new");
+        && ModelTable.Shipped.HasTag(ModelTag.Wraps, constructor.ContainingType.Name, "new");
 
     /// <summary>Null unless a private method has one call, and that does not pass on a parameter of its own.</summary>
     private static IOperation? OnlyArgumentFor(LoweringContext context, IParameterSymbol parameter)

@@ -30,7 +30,7 @@ internal static class MemberOperations
         };
 
     /// <summary>Whether a row of the library models names the called method.</summary>
-    public static bool HasTag(IInvocationOperation call, string tag) =>
+    public static bool HasTag(IInvocationOperation call, ModelTag tag) =>
         call.TargetMethod.IsLibrary()
         && ModelTable.Shipped.HasTag(tag, call.TargetMethod.ContainingType.Name, call.TargetMethod.Name);
 

@@ -13,17 +13,7 @@ namespace MemTrace.Analyzers.Paths.Lowering;
 internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context, bool isAnnotated)
 {
     /// <summary>The rows that say what a member does with the bytes that it gets.</summary>
-    private static readonly string[] s_payloadRows =
-    [
-        "copies",
-        "encodes",
-        "feeds",
-        "writes",
-        "parses",
-        "wraps",
-        "reads",
-        "borrows",
-    ];
+    private static readonly ModelTag[] s_payloadRows = [ModelTag.Copies, ModelTag.Encodes, ModelTag.Feeds, ModelTag.Writes, ModelTag.Parses, ModelTag.Wraps, ModelTag.Reads, ModelTag.Borrows];
 
     private readonly bool _isLibrary = method.IsLibrary();
 
@@ -34,7 +24,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         method.Parameters.All(IsPassedByValue)
         && (
             method.MethodKind is MethodKind.PropertyGet or MethodKind.UserDefinedOperator or MethodKind.Conversion
-            || ((_isLibrary || method.IsOverride) && HasRow("pure"))
+            || ((_isLibrary || method.IsOverride) && HasRow(ModelTag.Pure))
         );
 
     private bool NeverThrows
@@ -42,7 +32,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         get
         {
             var isAccounting = isAnnotated && context.Contracts.For(method) is { Reports: true } or { Releases: true };
-            var isSafeLibraryMember = _isLibrary && (HasRow("safe") || LibraryCalls.IsGuard(method));
+            var isSafeLibraryMember = _isLibrary && (HasRow(ModelTag.Safe) || LibraryCalls.IsGuard(method));
             var isTrivialConstructor =
                 IsConstructor
                 && (
@@ -55,7 +45,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
                 || isSafeLibraryMember
                 || isTrivialConstructor
                 || isAccessor
-                || (IsPure && !HasRow("throws"));
+                || (IsPure && !HasRow(ModelTag.Throws));
         }
     }
 
@@ -70,7 +60,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             return _isLibrary
                 ? (method.IsStatic || method.ContainingType.IsReadOnly)
                     && !method.ReturnType.IsTask()
-                    && !HasRow("volatile")
+                    && !HasRow(ModelTag.Volatile)
                 : method is { IsStatic: true, Parameters.Length: > 0 }
                     && method.Parameters.All(parameter => context.TypeOf(parameter.Type).Has(TypeTraits.Scalar));
         }
@@ -86,7 +76,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         && !IsPure
         && !isAnnotated
         && method.OriginalDefinition.Parameters.Any(IsOpaqueToLibrary)
-        && !HasRow("borrows");
+        && !HasRow(ModelTag.Borrows);
 
     /// <summary>A span cannot be kept, and a member without state can keep bytes only in the objects that it gives out.</summary>
     private bool MayKeepBytes
@@ -100,7 +90,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
                 .Select(parameter => parameter.Type)
                 .Append(method.ReturnType)
                 .Any(CanHoldBytes);
-            var isStateless = IsPure || HasRow("safe") || LibraryCalls.IsGuard(method);
+            var isStateless = IsPure || HasRow(ModelTag.Safe) || LibraryCalls.IsGuard(method);
             return (givesObject || !isStateless) && method.Parameters.Any(parameter => CanHoldBytes(parameter.Type));
 
             bool CanHoldBytes(ITypeSymbol type) => !type.IsRefLikeType && !context.TypeOf(type).Has(TypeTraits.Scalar);
@@ -118,19 +108,19 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(method.MethodKind == MethodKind.PropertySet, CalleeTraits.Setter)
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
-            | If(MayStore || (isExternal && HasRow("stores")), CalleeTraits.Stores)
+            | If(MayStore || (isExternal && HasRow(ModelTag.Stores)), CalleeTraits.Stores)
             | If(context.Contracts.HasReports && ByteHolders.IsMeasuredBy(method), CalleeTraits.MayMeasure)
             | If(MayComputeSize, CalleeTraits.MayComputeSize)
             | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
-            | If(isExternal && HasRow("wraps"), CalleeTraits.Wraps)
+            | If(isExternal && HasRow(ModelTag.Wraps), CalleeTraits.Wraps)
             | If(
-                isExternal && method.Parameters.IsEmpty && (method.IsDisposal() || HasRow("closes")),
+                isExternal && method.Parameters.IsEmpty && (method.IsDisposal() || HasRow(ModelTag.Closes)),
                 CalleeTraits.CallsBack
             )
-            | If(_isLibrary && HasRow("copies"), CalleeTraits.CopiesBytes)
-            | If(_isLibrary && HasRow("unknown"), CalleeTraits.Unknown)
+            | If(_isLibrary && HasRow(ModelTag.Copies), CalleeTraits.CopiesBytes)
+            | If(_isLibrary && HasRow(ModelTag.Unknown), CalleeTraits.Unknown)
             | If(method.KnownOperation()?.MayChange == true, CalleeTraits.MovesElements)
-            | If(_isLibrary && HasRow("waits"), CalleeTraits.Waits)
+            | If(_isLibrary && HasRow(ModelTag.Waits), CalleeTraits.Waits)
             | InferredFor(method.Definition(), context.Inferred);
     }
 
@@ -146,7 +136,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
     private static bool IsOnlyRead(IParameterSymbol parameter)
     {
         var isBuiltIn = parameter.Type.SpecialType is not (SpecialType.None or SpecialType.System_Array);
-        var isReadOnly = IsSystem(parameter.Type) && ModelTable.Shipped.HasTag("readonly", parameter.Type.Name, "*");
+        var isReadOnly = IsSystem(parameter.Type) && ModelTable.Shipped.HasTag(ModelTag.ReadOnly, parameter.Type.Name, "*");
         return IsPassedByValue(parameter) && (isBuiltIn || isReadOnly);
     }
 
@@ -161,9 +151,9 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
         );
         return isCollection
             || method.Parameters.Any(other => other.Type.TypeKind == TypeKind.Delegate)
-            || HasRow("stores");
+            || HasRow(ModelTag.Stores);
     }
 
-    private bool HasRow(string tag) =>
+    private bool HasRow(ModelTag tag) =>
         ModelTable.Shipped.HasTag(tag, method.ContainingType.Name, IsConstructor ? "new" : method.Name);
 }

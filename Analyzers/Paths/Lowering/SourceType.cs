@@ -172,7 +172,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 .Any(part => part.GetMembers("Dispose").Concat(part.GetMembers("DisposeAsync")).Any()),
             TypeTraits.Reportable => context.Contracts.IsReportable(Symbol),
             TypeTraits.ByteBuffer => TypeShapes.ElementOf(Symbol)?.SpecialType == SpecialType.System_Byte,
-            TypeTraits.Growing => IsSystem(Symbol) && ModelTable.Shipped.HasTag("grows", Symbol.Name, "*"),
+            TypeTraits.Growing => IsSystem(Symbol) && ModelTable.Shipped.HasTag(ModelTag.Grows, Symbol.Name, "*"),
             TypeTraits.Lazy => TypeShapes.IsLazy(Symbol),
             _ => context.Fields.OwnedBy(Symbol).Count > 0,
         };

@@ -46,5 +46,5 @@ internal sealed class ChannelWorkers(LoweringContext context, Field channel)
 
     private static bool Cancels(Instruction call) =>
         call.Data is MethodCallee { IsLibrary: true, Method: var method }
-        && ModelTable.Shipped.HasTag("cancels", method.ContainingType.Name, method.Name);
+        && ModelTable.Shipped.HasTag(ModelTag.Cancels, method.ContainingType.Name, method.Name);
 }

@@ -56,13 +56,13 @@ internal static class CollectionChanges
 
     /// <summary>A list of bytes is one value, and no collection of copies.</summary>
     public static bool IsCollection(ITypeSymbol type) =>
-        !type.IsInSource() && ModelTable.Shipped.HasTag("counts", type.Name, "*") && !PlainSizes.Has(type);
+        !type.IsInSource() && ModelTable.Shipped.HasTag(ModelTag.Counts, type.Name, "*") && !PlainSizes.Has(type);
 
     /// <summary>Whether the expression is another way to the collection before its dot, as a channel's reader is.</summary>
     public static bool IsView(SemanticModel model, MemberAccessExpressionSyntax access) =>
         model.GetSymbolInfo(access).Symbol is IPropertySymbol view
         && view.IsLibrary()
-        && ModelTable.Shipped.HasTag("views", view.Type.Name, "*");
+        && ModelTable.Shipped.HasTag(ModelTag.Views, view.Type.Name, "*");
 
     /// <summary>Only the finding tells what a method of the project's own collection class does.</summary>
     private static CollectionChange? OfOwnCollection(Fault fault)

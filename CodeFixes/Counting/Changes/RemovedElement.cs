@@ -1,5 +1,6 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Analyzers.Paths.Models;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -140,7 +141,7 @@ internal sealed class RemovedElement
             .LastOrDefault(value =>
                 value is InvocationExpressionSyntax or IdentifierNameSyntax
                 && _fault.TypeOf(value).IsTask()
-                && (_fault.SymbolOf(value) as IMethodSymbol)?.HasTag("completed") != true
+                && (_fault.SymbolOf(value) as IMethodSymbol)?.HasTag(ModelTag.Completed) != true
             );
 
     private static bool IsOverwritten(ExpressionSyntax use) =>

@@ -115,11 +115,11 @@ internal static class StoreUses
             ElementAccessExpressionSyntax element => !Assignments.MayBeWritten(element),
             CommonForEachStatementSyntax or LockStatementSyntax or SpreadElementSyntax => true,
             _ => model.GetTypeInfo(use).ConvertedType is { } type
-                && ModelTable.Shipped.HasTag("readonly", type.Name, "*"),
+                && ModelTable.Shipped.HasTag(ModelTag.ReadOnly, type.Name, "*"),
         };
 
     /// <summary>A query, a member of <c>object</c>, or one of an array or a buffer.</summary>
     private static bool IsPureOutsideTable(ISymbol member) =>
         member is IPropertySymbol or { Name: nameof(Array.CopyTo) or nameof(Array.GetEnumerator) }
-        || ModelTable.Shipped.HasTag("pure", member.ContainingType.Name, member.Name);
+        || ModelTable.Shipped.HasTag(ModelTag.Pure, member.ContainingType.Name, member.Name);
 }

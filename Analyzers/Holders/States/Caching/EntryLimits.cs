@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using NumberTest = System.Func<Microsoft.CodeAnalysis.IOperation, bool>;
@@ -59,7 +60,7 @@ internal sealed class EntryLimits(FlowGraph graph, ElementRemovals removals)
             field.Type is IArrayTypeSymbol { ElementType: var element }
                 ? !graph.Shapes.Of(element).HasCollection
                 : graph.UsesOf(field, EdgeKind.Write) is [var write]
-                    && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag("caps") == true)
+                    && write.From.Origins().Exists(origin => origin.ResultOf?.Call.Method.HasTag(ModelTag.Caps) == true)
         );
 
     /// <summary>The tests that let some code run only when a number has reached its bound, in its function and in the callers.</summary>

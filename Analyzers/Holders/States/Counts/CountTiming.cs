@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Control;
 using MemTrace.Analyzers.Holders.Graph;
 using MemTrace.Analyzers.Holders.Solving;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -56,7 +57,7 @@ internal static class CountTiming
 
     /// <summary><c>new Timer(Send, copy, delay, period)</c>: the bytes wait before any code of the task runs.</summary>
     public static bool IsScheduled(Chain task) =>
-        task.Store.Function.Calls.Exists(call => call.Syntax == task.Store.Syntax && call.Method.HasTag("schedules"));
+        task.Store.Function.Calls.Exists(call => call.Syntax == task.Store.Syntax && call.Method.HasTag(ModelTag.Schedules));
 
     /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that refuses has counted nothing.</summary>
     public static bool IsRefused(Count count, Chain chain) =>
@@ -82,7 +83,7 @@ internal static class CountTiming
         var waits =
             from frame in chain.Frames
             let calls = frame
-                .Function.Calls.Where(call => call.Method.IsLibrary() && call.Method.HasTag("waits"))
+                .Function.Calls.Where(call => call.Method.IsLibrary() && call.Method.HasTag(ModelTag.Waits))
                 .Select(call => call.Syntax)
             where frame.Function.PathSearchFor(calls).AlwaysFollows(frame.Syntax)
             select calls.Last();

@@ -127,12 +127,12 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     /// <summary><c>ConfigureAwait</c>, <c>WhenAll</c></summary>
     private static bool PassesTaskOn(FlowCall call) => call.TaskArguments.Any();
 
-    private bool IsInstant(FlowCall call) => !graph.Shapes.HasSource(call.Method) && call.Method.HasTag("instant");
+    private bool IsInstant(FlowCall call) => !graph.Shapes.HasSource(call.Method) && call.Method.HasTag(ModelTag.Instant);
 
     private static bool IsDelegate(FlowCall call) => call.Method.MethodKind == MethodKind.DelegateInvoke;
 
     private static bool IsOnFile(FlowCall call) =>
-        call.Method.IsLibrary() && ModelTable.Shipped.HasTag("disk", call.ReceiverType.Name, "*");
+        call.Method.IsLibrary() && ModelTable.Shipped.HasTag(ModelTag.Disk, call.ReceiverType.Name, "*");
 
     /// <summary>The awaited calls that get the bytes, at any depth.</summary>
     private IEnumerable<FlowCall> ReceiversOf(Chain wait) =>

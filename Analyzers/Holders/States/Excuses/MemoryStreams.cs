@@ -1,6 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Graph;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Holders.States;
@@ -35,7 +36,7 @@ internal sealed class MemoryStreams(FlowGraph graph)
                 made?.Node.Construction is { Method: var constructor } creation
                 && constructor.IsLibrary()
                 && (
-                    constructor.HasTag("wraps")
+                    constructor.HasTag(ModelTag.Wraps)
                     || (
                         StreamsOf(creation).Any()
                         && StreamsOf(creation).All(inner => IsInMemory(made with { Node = inner }, depth - 1))

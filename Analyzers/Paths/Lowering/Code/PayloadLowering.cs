@@ -15,7 +15,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>The type of the object that the call makes or returns. An untyped copy has the type of its original.</summary>
     private ITypeSymbol ResultType =>
         call.IsCreation ? _method.ContainingType
-        : _method.ReturnType.SpecialType == SpecialType.System_Object && HasRow("copies") ? ReceiverType
+        : _method.ReturnType.SpecialType == SpecialType.System_Object && HasRow(ModelTag.Copies) ? ReceiverType
         : _method.ReturnType;
 
     private ITypeSymbol ReceiverType => call.Instance?.WithoutConversions().Type ?? _method.ContainingType;
@@ -36,7 +36,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
 
     /// <summary>Whether the call returns a new object with the bytes of its only operand.</summary>
     public bool IsClone =>
-        HasRow("copies") && call.Operands.Length == 1 && code.TypeOf(ResultType)!.Has(TypeTraits.ByteBuffer);
+        HasRow(ModelTag.Copies) && call.Operands.Length == 1 && code.TypeOf(ResultType)!.Has(TypeTraits.ByteBuffer);
 
     /// <summary>A model of a list would look at the bytes one by one.</summary>
     public bool TakesBytesAsWhole => WritesBytes || MakesGrowingBuffer;
@@ -50,7 +50,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>Whether the call puts bytes into its receiver.</summary>
     private bool WritesBytes =>
         code.Context.Contracts.HasLenders
-        && HasRow("writes")
+        && HasRow(ModelTag.Writes)
         && Operands.Skip(1).Any(operand => IsBytesOrText(operand.Type));
 
     /// <summary>Whether the call makes a writer or stream around its first argument.</summary>
@@ -58,11 +58,11 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
         code.Context.Contracts.HasLenders
         && call.IsCreation
         && call.Operands.Length > 0
-        && (HasRow("feeds") || Creations.IsOverFixedBytes(_method));
+        && (HasRow(ModelTag.Feeds) || Creations.IsOverFixedBytes(_method));
 
     private bool MayResizeReceiver =>
         code.Context.Contracts.HasReports
-        && (HasRow("writes") || HasRow("resizes"))
+        && (HasRow(ModelTag.Writes) || HasRow(ModelTag.Resizes))
         && ByteHolders.IsOne((call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type);
 
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
@@ -77,11 +77,11 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             return result;
         if (MakesWriter)
             return code.Emit(OpCode.Attach, [call.Operands[0], result], type: code.TypeOf(ResultType));
-        var encodes = HasRow("encodes") && !_method.TypeArguments.Any(SerializedTypes.MayOmitData);
+        var encodes = HasRow(ModelTag.Encodes) && !_method.TypeArguments.Any(SerializedTypes.MayOmitData);
         var objects = Operands
             .FindAll(operand => encodes || IsBytesOrText(operand.Type) || MayHoldBytes(operand.Type))
             .ConvertAll(operand => operand.Value);
-        var copies = encodes || HasRow("copies") || (code.MayHavePayloadText && HasRow("edits"));
+        var copies = encodes || HasRow(ModelTag.Copies) || (code.MayHavePayloadText && HasRow(ModelTag.Edits));
         if (copies && IsBytesOrText(ResultType))
         {
             code.MayHavePayloadText |= ResultType.SpecialType == SpecialType.System_String;
@@ -90,9 +90,9 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
                 : code.Emit(OpCode.CopyPayload, [result, .. objects], Source(Loan.Payload));
         }
 
-        if (HasRow("parses") && !PlainTypes.IsScalar(ResultType))
+        if (HasRow(ModelTag.Parses) && !PlainTypes.IsScalar(ResultType))
             code.Do(OpCode.WritePayload, [result, .. objects], Source(Loan.Parsed));
-        else if (HasRow("copies") && objects is [_, .., var last])
+        else if (HasRow(ModelTag.Copies) && objects is [_, .., var last])
             code.Do(OpCode.WritePayload, [last, .. objects.Take(objects.Count - 1)], Source(Loan.Payload));
         else if (encodes || WritesBytes)
             code.Do(OpCode.WritePayload, [.. objects], Source(Loan.Payload));
@@ -122,7 +122,7 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>
     private int? ReservationOf(int result)
     {
-        if (!_method.IsInSource() && ModelTable.Shipped.HasTag("reserves", _method.ContainingType.Name, _method.Name))
+        if (!_method.IsInSource() && ModelTable.Shipped.HasTag(ModelTag.Reserves, _method.ContainingType.Name, _method.Name))
             return code.Choose(result, () => call.Operands[0], code.Null);
         var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
         return IsReservation(_method, code.Context) ? given.Append(result).First() : null;
@@ -142,12 +142,12 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
             : compilation.CreateArrayTypeSymbol(compilation.GetSpecialType(SpecialType.System_Byte));
         return ContractLowering.Loaned(code, MemberWords.Of(_method), type, loan) with
         {
-            IsExpanded = HasRow("expands"),
+            IsExpanded = HasRow(ModelTag.Expands),
             SizeUses = copy => code.Context.SizeFlowsOf(code.Member.Method.ContainingType).Of(copy),
         };
     }
 
-    private bool HasRow(string tag) =>
+    private bool HasRow(ModelTag tag) =>
         _method.IsLibrary()
         && ModelTable.Shipped.HasTag(tag, _method.ContainingType.Name, call.IsCreation ? "new" : _method.Name);
 }
