@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Domain;
 
 /// <summary>What an object does besides holding values.</summary>
-internal abstract record Behavior;
+internal closed record Behavior;
 
 /// <summary>A delegate. The object's items are the first arguments.</summary>
 internal sealed record Closure(Callee Callee) : Behavior;

@@ -406,7 +406,7 @@ internal sealed class Fingerprint(bool isRough = false, bool isScreening = false
                 (hash, site) => Mix(hash, Id(site))
             ),
             CopySource source => Mix(status, Id(source.Origin) + 3),
-            var other => Mix(status, Id(other) + 3),
+            Closure or ListCursor => Mix(status, Id(content.Behavior) + 3),
         };
     }
 

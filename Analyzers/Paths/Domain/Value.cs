@@ -3,7 +3,7 @@ using MemTrace.Analyzers.Paths.Ir;
 namespace MemTrace.Analyzers.Paths.Domain;
 
 /// <summary>A constant plus a linear sum of symbols. A reference is a single symbol.</summary>
-internal abstract class Value
+internal closed class Value
 {
     public static readonly Value Zero = Of(0);
     public static readonly Value One = Of(1);

@@ -116,7 +116,7 @@ internal sealed class FlowTable(IFlowFacts facts)
 }
 
 /// <summary>The values that a flow follows.</summary>
-internal abstract record FlowStart
+internal closed record FlowStart
 {
     /// <summary>The copies and owners that a function makes, gets from its callees, or takes out of owned fields.</summary>
     public static readonly FlowStart NewCopies = new New();

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace MemTrace.Analyzers.Paths.Ir;
 
 /// <summary>Where the copies are inside a value.</summary>
-internal abstract record Layout(IrType? Type)
+internal closed record Layout(IrType? Type)
 {
     public bool MayBeNull { get; init; }
 }

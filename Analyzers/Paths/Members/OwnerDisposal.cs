@@ -224,7 +224,7 @@ internal sealed class OwnerDisposal(INamedTypeSymbol type, MemberChecks members,
         {
             ListLayout list => NeedsRelease(list.Element),
             ObjectLayout holder => holder.Parts.Any(part => NeedsRelease(part.Layout)),
-            _ => layout is CopyLayout { NeedsRelease: true },
+            CopyLayout copy => copy.NeedsRelease,
         };
 
     /// <summary>One rough exploration for all fields spares one for each, if it finds nothing.</summary>

@@ -6,7 +6,7 @@ namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>A counter, or a trace or budget that takes numbers. It writes the statements that change it.</summary>
 /// <param name="Name">Its identity, and its name in a title.</param>
-internal abstract record Account(TraceName Name)
+internal closed record Account(TraceName Name)
 {
     /// <summary>The object that new statements must lock, or null.</summary>
     public string? Lock { get; init; }
