@@ -90,7 +90,7 @@ internal sealed class LentEntries(TypeCounters counters, LoweringContext context
         return Graphs.Closure(neighbors, CalleesOf).SelectMany(CodeOf).Any(IsUpdate);
 
         IEnumerable<IMethodSymbol> CalleesOf(IMethodSymbol caller) =>
-            from callee in CodeOf(caller).Select(step => step.Data).OfType<MethodCallee>()
+            from callee in CodeOf(caller).Select(step => step.Data.Value).OfType<MethodCallee>()
             where !callee.IsLibrary
             from target in callee.Has(CalleeTraits.Virtual)
                 ? context.Index.ImplementationsOf(callee.Method)

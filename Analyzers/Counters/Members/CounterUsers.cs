@@ -169,7 +169,7 @@ internal sealed class CounterUsers(
         field is { Member: not null, Kind: not FieldKind.Computed }
         && !Mentioning([field])
             .Where(member => member.MethodKind != MethodKind.Constructor)
-            .Any(member => Contains(member, write => write.Op == OpCode.Store && write.Data == field));
+            .Any(member => Contains(member, write => write.Op == OpCode.Store && write.Data.Value == field));
 
     private static IEnumerable<Function> BodiesOf(Function body) =>
         body
@@ -197,7 +197,7 @@ internal sealed class CounterUsers(
     private bool IsCollectionUse(Instruction instruction) =>
         instruction.Data is Field field
             ? collections.ContainsKey(field) || Slots.Contains(field)
-            : IsGetter(instruction.Data as Callee);
+            : IsGetter(instruction.Data.Value as Callee);
 
     public bool IsGetter(Callee? callee) =>
         Getters is not []

@@ -101,7 +101,7 @@ internal static class CountingTypes
     public static bool Recodes(UnknownCall call)
     {
         var code = call.Callee is { IsFollowable: true, Body: { } body } ? CallTree.Reachable(body, _ => false) : [];
-        var used = code.Select(step => step.Data).Prepend(call.Callee).Prepend(call.Receiver?.Field);
+        var used = code.Select(step => step.Data.Value).Prepend(call.Callee).Prepend(call.Receiver?.Field);
         return used.Any(member =>
             member switch
             {

@@ -38,7 +38,7 @@ internal sealed class ClearingDoubts(List<Measure> measures)
     /// <summary>The code that has run on any path.</summary>
     public void NoteCode(IEnumerable<Function> bodies) =>
         _disposesLease = bodies.Any(body =>
-            body.Code.Any(step => ReferenceEquals(step.Data, CounterScope.LeaseMayUpdate))
+            body.Code.Any(step => ReferenceEquals(step.Data.Value, CounterScope.LeaseMayUpdate))
         );
 
     public void NoteUpdate(PathRun path, Value amount) => _summed.UnionWith(SequencesIn(path, amount).OfType<Field>());

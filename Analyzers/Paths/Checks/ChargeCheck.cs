@@ -121,7 +121,7 @@ internal sealed class ChargeCheck : Check
 
     private static bool IsChargeOf(Function function, Obligation? copy) =>
         copy is { IsCharge: true, Origin.Source.Site: var amount }
-        && function.Code.Any(step => (step.Data as Accounting)?.Argument == amount);
+        && function.Code.Any(step => (step.Data.Value as Accounting)?.Argument == amount);
 
     /// <summary>A method that counts bytes for its own <c>await</c> leaves no count behind by returning <c>false</c>.</summary>
     private static bool IsRefusal(State state, Value result) =>

@@ -322,7 +322,7 @@ internal sealed class FlowSearch(Function function, FlowTable table, Flow flow)
             flow.Refilled.Add(field);
 
         bool FillsField(Instruction store) =>
-            store.Op == OpCode.Store && store.Data == field && !IsEmpty(store.Args[1]);
+            store.Op == OpCode.Store && store.Data.Value == field && !IsEmpty(store.Args[1]);
     }
 
     /// <summary>Whether a register has only null, or a new or shared empty object.</summary>

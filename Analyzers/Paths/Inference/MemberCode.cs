@@ -39,5 +39,5 @@ internal sealed class MemberCode(MemberLowering member)
     public bool Clears(ISymbol field) => StoredValues[field].Any(source => source.Data is not Acquisition);
 
     private IEnumerable<T> DataOf<T>() =>
-        Functions.SelectMany(function => function.Code).Select(instruction => instruction.Data).OfType<T>();
+        Functions.SelectMany(function => function.Code).Select(instruction => instruction.Data.Value).OfType<T>();
 }

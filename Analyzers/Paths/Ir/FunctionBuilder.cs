@@ -15,11 +15,11 @@ internal class FunctionBuilder(int parameterCount)
 
     public int NewRegister() => parameterCount + _temporaries++;
 
-    public int Emit(OpCode op, int[] args, object? data = null, IrType? type = null) =>
+    public int Emit(OpCode op, int[] args, Operand data = default, IrType? type = null) =>
         Add(new(op, NewRegister(), args, data, Site, Region) { Type = type });
 
     /// <summary>Emits an instruction that has no result.</summary>
-    public void Do(OpCode op, int[] args, object? data = null, Label? target = null) =>
+    public void Do(OpCode op, int[] args, Operand data = default, Label? target = null) =>
         Add(new(op, -1, args, data, Site, Region) { Target = target });
 
     public void Move(int target, int source, string? name = null) =>
@@ -32,7 +32,7 @@ internal class FunctionBuilder(int parameterCount)
     public int Not(int value) => Emit(OpCode.Equal, [value, Const(0)]);
 
     /// <summary>Tests for null. A value that is declared as never null can be null only for a guard against just that.</summary>
-    public int IsNull(int value, bool isGuard = false) => Emit(OpCode.Equal, [value, Null()], isGuard ? null : true);
+    public int IsNull(int value, bool isGuard = false) => Emit(OpCode.Equal, [value, Null()], isGuard ? default(Operand) : true);
 
     public int Load(int target, Field field) => Emit(OpCode.Load, [target], field, field.Type);
 

@@ -1,7 +1,7 @@
 namespace MemTrace.Analyzers.Paths.Ir;
 
 /// <summary>One step of a function. Arguments and the result are register numbers.</summary>
-internal sealed record Instruction(OpCode Op, int Result, int[] Args, object? Data, Site? Site, Region Region)
+internal sealed record Instruction(OpCode Op, int Result, int[] Args, Operand Data, Site? Site, Region Region)
 {
     /// <summary>The static type of the result, if it is known.</summary>
     public IrType? Type { get; init; }
@@ -22,7 +22,7 @@ internal sealed record Instruction(OpCode Op, int Result, int[] Args, object? Da
                 or OpCode.Throw
                 or OpCode.Unwind;
 
-    public T Get<T>() => (T)Data!;
+    public T Get<T>() => (T)Data.Value!;
 }
 
 /// <summary>A jump target.</summary>

@@ -16,7 +16,7 @@ internal static class IrText
             instruction.Result < 0 ? null : $"r{instruction.Result} =",
             instruction.Op.ToString(),
             Registers(instruction.Args),
-            instruction.Data switch
+            instruction.Data.Value switch
             {
                 null => null,
                 Constants.Null => "[null]",

@@ -42,7 +42,7 @@ internal sealed class ChannelWorkers(LoweringContext context, Field channel)
         && model.Code.Any(step => step.Op == OpCode.RemoveAt);
 
     private static bool Waits(Instruction step) =>
-        step.Op == OpCode.Await || (step.Data as Callee)?.Has(CalleeTraits.Waits) == true;
+        step.Op == OpCode.Await || (step.Data.Value as Callee)?.Has(CalleeTraits.Waits) == true;
 
     private static bool Cancels(Instruction call) =>
         call.Data is MethodCallee { IsLibrary: true, Method: var method }

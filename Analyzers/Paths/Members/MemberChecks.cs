@@ -112,7 +112,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
             return null;
 
         var isCreatedHere = body.Code.Any(instruction =>
-            instruction.Op == OpCode.Closure && instruction.Data == nested.Callee
+            instruction.Op == OpCode.Closure && instruction.Data.Value == nested.Callee
         );
         return isCreatedHere && !outer.Runs.Any(run => run.Coverage.Closures.Contains(nested.Callee))
             ? Remedy.SplitMember.For("no path creates this delegate")
@@ -284,7 +284,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
     {
         var code = CallTree.Reachable(body, _ => false).ToList();
         var ownCalls = code.Where(instruction => instruction is { Op: OpCode.Call, Args: [0, ..] })
-            .Select(instruction => instruction.Data)
+            .Select(instruction => instruction.Data.Value)
             .OfType<MethodCallee>()
             .Where(callee =>
                 callee.Has(CalleeTraits.Instance) && context.Fields.OwnedBy(callee.Method.ContainingType).Count > 0
@@ -293,7 +293,7 @@ internal sealed class MemberChecks(LoweringContext context, FlowOptions settings
         if (ownCalls.Exists(callee => callee.Has(CalleeTraits.Constructor | CalleeTraits.Disposal)))
             return true;
 
-        var fields = code.Select(instruction => instruction.Data)
+        var fields = code.Select(instruction => instruction.Data.Value)
             .OfType<Field>()
             .Where(field => field.Owned is not null)
             .Select(field => field.Member)

@@ -174,7 +174,7 @@ internal sealed class ModelCompiler(ModelTable table, string[] parameters, List<
     private int Call(string name)
     {
         var arguments = new List<int>();
-        object? data = null;
+        Operand data = default;
         while (!Accept(")"))
         {
             if (_tokens.Count > 0 && _tokens.Peek()[0] == '"')

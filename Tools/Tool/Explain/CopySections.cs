@@ -31,7 +31,7 @@ internal sealed class CopySections(ExplainedMember member)
             .Runs.SelectMany(run => run.Coverage.Entered.Keys)
             .Concat(member.Functions)
             .SelectMany(function => function.Code)
-            .Select(instruction => (instruction.Data as Field)?.Owned)
+            .Select(instruction => (instruction.Data.Value as Field)?.Owned)
             .OfType<Acquisition>();
 
         output.WriteSection("Calls, as far as copies are concerned", calls);

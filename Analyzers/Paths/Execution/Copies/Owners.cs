@@ -171,7 +171,7 @@ internal static class Owners
             var source = new Acquisition(
                 AcquisitionKind.Call,
                 path.Site,
-                (path.Instruction.Data as Callee)?.Name ?? "",
+                (path.Instruction.Data.Value as Callee)?.Name ?? "",
                 owned.Portion,
                 layout with
                 {

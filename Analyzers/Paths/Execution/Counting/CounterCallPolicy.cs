@@ -76,7 +76,7 @@ internal static class CounterCallPolicy
     /// <summary><c>_bytes = _items.Sum(…)</c> also makes up for what the caller has not counted.</summary>
     private static bool Recounts(Callee callee, Field counter) =>
         callee.Body is { } body
-        && body.Code.Where(step => step.Op == OpCode.Store && step.Data == counter)
+        && body.Code.Where(step => step.Op == OpCode.Store && step.Data.Value == counter)
             .Any(store =>
                 !body.Registers.Sources(store.Args[1]).All(value => value.Op is OpCode.Add or OpCode.Subtract)
                 && body.ConstantsIn(store.Args[1]).Contains(null)

@@ -133,7 +133,7 @@ internal sealed record CounterScope(Field Counter, IReadOnlyDictionary<Field, Fi
             || (
                 getsOwner
                 && call.Callee.Body is { } body
-                && CallTree.Contains(body, use => use.Data == Counter, inner => inner.IsFollowable)
+                && CallTree.Contains(body, use => use.Data.Value == Counter, inner => inner.IsFollowable)
             );
     }
 

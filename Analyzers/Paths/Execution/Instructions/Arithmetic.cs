@@ -142,7 +142,7 @@ internal static class Arithmetic
             doubt ??= symbols.Find(symbol => symbol.Doubt is not null)?.Doubt
                 ?? path.DoubtHere(
                     Remedy.UseVariable.For(
-                        $"the result of {(path.Instruction.Data as Callee)?.Words ?? "a calculation"} is not known"
+                        $"the result of {(path.Instruction.Data.Value as Callee)?.Words ?? "a calculation"} is not known"
                     )
                 ) with
                 {

@@ -74,8 +74,8 @@ internal static class Interpreter
         return instruction.Op switch
         {
             OpCode.Const => Value.Of(instruction.Get<double>()),
-            OpCode.Move => Acquiring.Name(path, first, instruction.Data as string),
-            OpCode.Input => Fields.Input(state, instruction.Data as InputRole? ?? InputRole.Plain, instruction),
+            OpCode.Move => Acquiring.Name(path, first, instruction.Data.Value as string),
+            OpCode.Input => Fields.Input(state, instruction.Data.Value as InputRole? ?? InputRole.Plain, instruction),
             OpCode.IsLazy => Value.Of(state[first].IsLazy),
             OpCode.IsExplicit => Value.Of(state[first].Behavior is Thrown { IsExplicit: true }),
             OpCode.DefaultResult => Fields.Default(state, path.SourceFrame.Instruction.Type),
@@ -88,7 +88,7 @@ internal static class Interpreter
             OpCode.Equal or OpCode.Less => Value.Of(path.Compare(first, second)),
             OpCode.IsType => Value.Of(UnionTests.IsType(path, first, instruction.Get<IrType>())),
             OpCode.New => state.Create(HeapObject.Empty, type),
-            OpCode.Clone => Fields.Clone(path, first, instruction.Data as CloneKind?),
+            OpCode.Clone => Fields.Clone(path, first, instruction.Data.Value as CloneKind?),
             OpCode.Statics => instruction.Data is true ? Fields.Reset(state, state.Statics) : state.Statics,
             OpCode.Load => Fields.Load(path, first, instruction.Get<Field>()),
             OpCode.NewList => state.Create(HeapObject.Empty.WithItems([.. path.Arguments()]), type),

@@ -216,7 +216,7 @@ internal sealed class ExpressionLowering(BodyBuilder code)
             [task],
             wait.Operation.WithoutConfigureAwait() is IInvocationOperation { TargetMethod.Name: not "WaitAsync" }
                 ? true
-                : null,
+                : default(Operand),
             code.TypeOf(wait.Type)
         );
     }

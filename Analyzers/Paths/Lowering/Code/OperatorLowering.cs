@@ -62,12 +62,12 @@ internal sealed class OperatorLowering(BodyBuilder code)
     /// <summary>Lowers a comparison. <paramref name="literal"/> is the operand that may be a constant.</summary>
     public int Compare(BinaryOperatorKind kind, int left, int right, ITypeSymbol? type, IOperation? literal)
     {
-        object? limit =
+        var limit =
             literal is not null
             && NumericTypes.IsNumeric(literal.Type)
             && ExpressionLowering.NumberOf(literal) is >= 2 and < int.MaxValue and var number
                 ? number
-                : null;
+                : default(Operand);
         return kind switch
         {
             BinaryOperatorKind.Equals => code.Emit(OpCode.Equal, [left, right], limit),
