@@ -109,8 +109,8 @@ public abstract class MemTraceFix : CodeFixProvider
 
             // Fix All skips the holders of other projects. With their key, 'dotnet format' would apply only that action to the other findings.
             var key = IsAtCall(shown) ? null : proposal.Key;
-            var title = best is { OutlivesDispose: true } ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
-            if (best is { HasUnreadCounter: true })
+            var title = best is { Terms.OutlivesDispose: true } ? proposal.Title + ", also after 'Dispose'" : proposal.Title;
+            if (best is { Terms.HasUnreadCounter: true })
                 title += ", which nothing reads yet";
             if (await ActionAsync(document, finding, proposal with { Title = title }, key, context.CancellationToken).ConfigureAwait(false) is not { } action)
                 continue;

@@ -79,9 +79,9 @@ internal sealed class FixSite
     /// <summary>Whether an MT5001 may have taken the place of the finding, so that the warning is gone and the count is still wrong.</summary>
     public bool MayBeHiddenBy(Diagnostic doubt)
     {
-        if (Candidate!.Edit.MayRunUnderNativeAot)
+        if (Candidate!.Edit.Terms.MayRunUnderNativeAot)
             return false;
-        if (Candidate.Edit.WritesWholeCount)
+        if (Candidate.Edit.Terms.WritesWholeCount)
             return IsAboutSameHolder(doubt) || IsAboutNewCounter(doubt);
 
         // A doubt about a copy or another counter cannot hide a finding of this counter.
@@ -91,7 +91,7 @@ internal sealed class FixSite
 
     /// <summary>The analysis knows collections apart from the fix. If it cannot confirm the new updates, they may be wrong.</summary>
     private bool IsAboutNewCounter(Diagnostic doubt) =>
-        Candidate!.Edit.NewCounter is { } counter && doubt.CopyFacts.Local == counter;
+        Candidate!.Edit.Terms.NewCounter is { } counter && doubt.CopyFacts.Local == counter;
 
     public bool IsAboutSameHolder(Diagnostic other) => Fault.HaveSameHolder(Finding!, other);
 
@@ -103,7 +103,7 @@ internal sealed class FixSite
         && _source.MemberAt(old.Location.SourceSpan.Start) == Member;
 
     private bool IsForbiddenLeak(Diagnostic old) =>
-        Candidate!.Edit.MustNotLeak && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id && IsAboutSameCopy(old);
+        Candidate!.Edit.Terms.MustNotLeak && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id && IsAboutSameCopy(old);
 
     /// <summary>
     /// A copy gets one finding for a rule, however many paths break it. If a warning about its reports stays after an edit of
@@ -181,7 +181,7 @@ internal sealed class FixSite
     private void Next()
     {
         Candidate = _candidates.MoveNext() ? _candidates.Current : null;
-        if (Candidate?.Edit.Flaw is { } flaw)
+        if (Candidate?.Edit.Terms.Flaw is { } flaw)
             Reject(flaw);
     }
 

@@ -113,7 +113,7 @@ internal static class CounterUpdateFix
         if (stray is not { Account: CounterAccount, Statement: { } old })
             return null;
         var update = stray.Adds ? right.Add(stray.AmountText) : right.Subtract(stray.AmountText);
-        return new SourceEdit(fault.Source) { FollowsCollection = true }.ReplaceStatement(old, update);
+        return new SourceEdit(fault.Source) { Terms = { FollowsCollection = true } }.ReplaceStatement(old, update);
     }
 
     /// <summary>The amounts of other updates that read a variable of the element's type, and then the element's length.</summary>

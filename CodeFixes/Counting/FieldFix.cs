@@ -173,7 +173,7 @@ internal static class FieldFix
         var isSizeFixed = !PlainSizes.CanChange(stored.Type) && !stored.Sizes[0].MayDrift;
         foreach (var (edit, size, timing) in Attempts(fault, stored, pairing))
         {
-            edit.WritesWholeCount = startsCount;
+            edit.Terms.WritesWholeCount = startsCount;
             var writer = new ChangeWriter(fault, pairing, size, edit, isSizeFixed);
             var countsCopy =
                 (!fault.IsAboutRelease && writer.TryRecount(stored.Change, timing))

@@ -118,7 +118,7 @@ internal static class LocalCopyFix
 
         SourceEdit MarkIfWhole(SourceEdit edit)
         {
-            edit.WritesWholeCount = fault.KindOfHolder == HolderKind.Await && updates.All is [];
+            edit.Terms.WritesWholeCount = fault.KindOfHolder == HolderKind.Await && updates.All is [];
             return edit;
         }
     }

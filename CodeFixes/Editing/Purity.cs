@@ -35,7 +35,7 @@ internal sealed class Purity(AnalyzedDocument source, CancellationToken cancella
                 node switch
                 {
                     InvocationExpressionSyntax call => !written.Contains(NameOf(call))
-                        && !edit.Restated.Contains(call)
+                        && !edit.Terms.Restated.Contains(call)
                         && !IsAccounting(call)
                         && !IsPureCall(call, 0),
                     IdentifierNameSyntax name => !written.Contains(name.Identifier.ValueText) && !IsPureQuery(name, 0),

@@ -96,7 +96,7 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
         if (anchor is null || !(staysInCondition || CanRunFirstIn(_host?.Guard is null ? anchor : _host.Expression)))
             return false;
         if (_replaced.ContainsKey(operation))
-            edit.Restated.Add(operation);
+            edit.Terms.Restated.Add(operation);
         if (_host is not null)
             return TryWriteInHost(edit, _host);
         if ((OnSuccess ?? OnFailure) is { } next && !TryWriteInBranch(edit, next))

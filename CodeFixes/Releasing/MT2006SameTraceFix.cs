@@ -39,7 +39,7 @@ public sealed class MT2006SameTraceFix() : MemTraceFix("MT2006")
         var edit = subtraction.Body.IsDefault
             ? new SourceEdit(fault.Source).Replace(wrong.Node, subtraction.Head.TrimEnd(';'))
             : host.Replace([subtraction]);
-        edit.Restated.Add(wrong.Node);
+        edit.Terms.Restated.Add(wrong.Node);
         return [new($"Release {fault.CopyName} from '{counter.Name.Text}'", Key, [edit])];
     }
 

@@ -38,7 +38,7 @@ internal static class ReportMoves
             {
                 var moved = Without(place.Write(way), calls.Reports.Concat(replaced));
                 // A copy that replaces its number needs a release of its own.
-                moved.MustNotLeak = calls.Reports.Any(static report => report.IsAmount) && calls.Releases.All(static release => release.IsAmount);
+                moved.Terms.MustNotLeak = calls.Reports.Any(static report => report.IsAmount) && calls.Releases.All(static release => release.IsAmount);
                 yield return moved;
             }
 

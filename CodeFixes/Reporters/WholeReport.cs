@@ -152,7 +152,7 @@ internal static class WholeReport
         var mayGo = !numbers.Any(number => EarlyRelease.Is(fault, number));
         var isReleased = start is not null || fault.Calls.Releases.Any(static release => !release.IsAmount) || place.Symbol is ILocalSymbol { IsUsing: true };
         if (mayGo && (isReleased || numbers.Length == 0))
-            yield return Write(start?.Invoke() ?? new SourceEdit(fault.Source) { MustNotLeak = !isReleased }, numbers);
+            yield return Write(start?.Invoke() ?? new SourceEdit(fault.Source) { Terms = { MustNotLeak = !isReleased } }, numbers);
         if (isReleased || !fault.HasReleaseHalf)
             yield break;
         if (mayGo && place.WriteUsing is { } writeUsing)

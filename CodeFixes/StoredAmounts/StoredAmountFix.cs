@@ -41,7 +41,7 @@ internal sealed class StoredAmountFix(Fault fault, StoredAmount amount)
         var choices = amount.Additions.ConvertAll(addition => (addition, Reports: ReportsFor(addition).ToList()));
         for (var choice = 0; choices.Exists(one => choice < one.Reports.Count); choice++)
         {
-            var edit = new SourceEdit(fault.Source) { MustNotLeak = true };
+            var edit = new SourceEdit(fault.Source) { Terms = { MustNotLeak = true } };
             List<SyntaxNode> replaced = [];
             foreach (var (addition, reports) in choices)
             {

@@ -80,7 +80,7 @@ internal sealed class SubtractionRemoval
             _statements.Add(statement);
         else
             Replace(statement, effects.Select(argument => NewStatement.Line($"_ = {argument.Expression};")));
-        _edit.At(call).Restated.Add(call);
+        _edit.At(call).Terms.Restated.Add(call);
         return true;
     }
 

@@ -76,14 +76,14 @@ internal sealed class NewCounter
         edit.AddField(owner, above, new(MemoryAttributeKind.Counts), $"{type} {Account.Target}");
 
         if (!_fault.Source.Model.Compilation.Assembly.HasMemoryAttributes())
-            edit.Flaw ??=
+            edit.Terms.Flaw ??=
                 $"a new counter needs [CountsMemory]. Add the package MemTrace.Analyzers to {_fault.Source.Document.Project.AssemblyName}.";
         if (!_holder.IsStatic && _fault.Source.Unconstructed.CauseFor(_holder.ContainingType) is { } cause)
-            edit.Flaw ??=
+            edit.Terms.Flaw ??=
                 $"'{_holder.ContainingType.Name}' {cause}, and a new field would be copied or stored with it. Count the bytes by hand.";
         if (_gauge is not null)
-            edit.Flaw ??= FieldObstacles.OfRegistration(_fault);
-        (edit.NewCounter, edit.HasUnreadCounter) = (Account.Target, _gauge is null);
+            edit.Terms.Flaw ??= FieldObstacles.OfRegistration(_fault);
+        (edit.Terms.NewCounter, edit.Terms.HasUnreadCounter) = (Account.Target, _gauge is null);
 
         // A serializer would write a public property, and ignores a method.
         var method = $"{type} {_reader}() => {Read(Account.Target)};";

@@ -35,7 +35,7 @@ internal class Registrations(CancellationToken cancellationToken)
             (field, source, declaration) =>
             {
                 var edit = WatchEdit.Of(source, declaration, storage[field]);
-                edit.Flaw ??= HolderWatch.ObstacleIn(source.Document.Project);
+                edit.Terms.Flaw ??= HolderWatch.ObstacleIn(source.Document.Project);
                 return edit;
             },
             refuse
@@ -55,7 +55,7 @@ internal class Registrations(CancellationToken cancellationToken)
             (counter, source, declaration) =>
             {
                 var edit = GaugeEdit.Of(source, declaration, counters[counter]);
-                edit.Flaw ??= HolderWatch.SettingAgainstCode(source.Document.Project);
+                edit.Terms.Flaw ??= HolderWatch.SettingAgainstCode(source.Document.Project);
                 return edit;
             },
             refuse
@@ -106,7 +106,7 @@ internal class Registrations(CancellationToken cancellationToken)
     private async Task<(Solution Edited, string? Obstacle)> TryAsync(SourceEdit edit, ISymbol field)
     {
         var project = edit.Source.Document.Project;
-        var obstacle = edit.Flaw
+        var obstacle = edit.Terms.Flaw
             ?? await RuntimePackage.WhyMissingAsync(project).ConfigureAwait(false)
             ?? await CountingCheck.ObjectionAsync(edit, cancellationToken).ConfigureAwait(false);
         if (obstacle is not null)

@@ -30,7 +30,7 @@ internal static class HolderWatch
 
         bool OutlivesDispose() =>
             fault.Source.Beside(field.SyntaxTree) is not null
-            && WatchEdit.Of(fault.Source, field.GetSyntax(fault.CancellationToken), kind: null).OutlivesDispose;
+            && WatchEdit.Of(fault.Source, field.GetSyntax(fault.CancellationToken), kind: null).Terms.OutlivesDispose;
     }
 
     /// <summary>The edit, also for a project that lacks the runtime. It has a flaw if the field cannot be watched.</summary>

@@ -48,8 +48,8 @@ internal static class RegistrationEnd
         var hasPlace = disposals is []
             ? inherited is not null
             : disposals.TrueForAll(method => Bodies.Of(method) is not null);
-        edit.OutlivesDispose = !hasPlace || new ObjectReuse(edit.Source, member.ContainingType).IsSuspected();
-        if (edit.OutlivesDispose)
+        edit.Terms.OutlivesDispose = !hasPlace || new ObjectReuse(edit.Source, member.ContainingType).IsSuspected();
+        if (edit.Terms.OutlivesDispose)
             return null;
 
         var own = edit.At(type);

@@ -22,7 +22,7 @@ internal static class WatchEdit
     {
         var edit = new SourceEdit(source);
         var own = edit.At(declaration);
-        edit.MayRunUnderNativeAot = NativeAot.MayRun(own.Source.Document.Project);
+        edit.Terms.MayRunUnderNativeAot = NativeAot.MayRun(own.Source.Document.Project);
         var field = own.Source.Model.GetDeclaredSymbol(declaration);
         if (field is not (IFieldSymbol or IPropertySymbol { GetMethod: not null }))
             return Refuse(edit, "only a field or a property can be watched. Store the value in a field.");
@@ -48,14 +48,14 @@ internal static class WatchEdit
     public static SourceEdit AddToConstructors(Registration registration, SourceEdit edit, SyntaxNode declaration)
     {
         registration.AddToConstructors(edit, declaration.FirstAncestorOrSelf<TypeDeclarationSyntax>()!);
-        return edit.IsPossible || edit.Flaw is not null
+        return edit.IsPossible || edit.Terms.Flaw is not null
             ? edit
             : Refuse(edit, "a comment of a constructor or of 'Dispose' would be lost. Give that member a block.");
     }
 
     public static SourceEdit Refuse(SourceEdit edit, string reason)
     {
-        edit.Flaw = reason;
+        edit.Terms.Flaw = reason;
         return edit;
     }
 
@@ -80,7 +80,7 @@ internal static class WatchEdit
 
     private static SourceEdit WatchValues(ISymbol field, FieldValues values, SourceEdit edit, CacheWatch? kind)
     {
-        edit.OutlivesDispose = RegistrationEnd.IsDue(field);
+        edit.Terms.OutlivesDispose = RegistrationEnd.IsDue(field);
         foreach (var value in values.All)
             WatchValue(field, value, edit.At(value), KindArgument(field, edit.At(value), kind));
         return edit;

@@ -74,7 +74,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         )
             return false;
 
-        edit.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: true);
+        edit.Terms.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: true);
         var amount = size.For(change.Key?.ToString(), element.ToString());
         if (Bodies.Around(element) == Bodies.Around(update.Node))
             update.ReplaceAmount(edit, amount);
@@ -94,14 +94,14 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
         SyntaxNode? replaced = null
     )
     {
-        edit.FollowsCollection = true;
+        edit.Terms.FollowsCollection = true;
         subtracts &= pairing.Account.CanSubtract;
         if (!adds && !subtracts)
             return true;
 
-        edit.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts, replaced);
+        edit.Terms.Flaw ??= new UpdateObstacles(fault, pairing).At(change, adds, subtracts, replaced);
         if (subtracts)
-            edit.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: pairing.Follows(change.Store));
+            edit.Terms.Flaw ??= EqualElements.Obstacle(fault, change, size, trustsKeys: pairing.Follows(change.Store));
         var account = change.IsShared ? Accounts.LockedAt(fault, pairing.Account, change.Node) : pairing.Account;
         if (subtracts)
             account = _late.Defer(change, account, stem => NewName(stem, change), replaced);
@@ -125,7 +125,7 @@ internal sealed class ChangeWriter(Fault fault, Pairing pairing, ElementSize siz
             && !mayReset
             && TypeShapes.SequenceElement(change.Store.HeldType()) is null
         )
-            edit.Flaw ??=
+            edit.Terms.Flaw ??=
                 $"the fix cannot enumerate what '{OneLine.Of(change.Node)}' removes. Remove the elements one by one.";
         if (subtracts)
             updates.Subtract(mayReset);

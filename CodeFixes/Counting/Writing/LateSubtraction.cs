@@ -10,7 +10,7 @@ namespace MemTrace.CodeFixes.Counting;
 
 /// <summary>
 /// An element that is removed and then sent is alive until that <c>await</c> ends. It is subtracted in a <c>finally</c> block, or
-/// else the edit gets a <see cref="SourceEdit.Flaw"/>.
+/// else the edit gets a <see cref="Checking.EditTerms.Flaw"/>.
 /// </summary>
 internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account account, ElementSize size, bool isSizeFixed)
 {
@@ -33,7 +33,7 @@ internal sealed class LateSubtraction(Fault fault, SourceEdit edit, Account acco
         var sum = newName("removedBytes");
         if (TrySubtractSum(removal, element, sum))
             return atRemoval with { DeferredTo = sum };
-        edit.Flaw =
+        edit.Terms.Flaw =
             $"what '{OneLine.Of(removal.Node)}' removes is still used by a task or by later code, and the fix has no safe place to subtract it afterwards. Subtract it by hand, after its last use.";
         return null;
     }
