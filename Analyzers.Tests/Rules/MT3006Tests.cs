@@ -43,6 +43,18 @@ public sealed class MT3006Tests
                 [MemoryBytes] public long {|MT3006:Size|} => _data.Length;
             }
 
+            record Framed(byte[] Header, System.Buffers.ReadOnlySequence<byte> Body)
+            {
+                [MemoryBytes] public long {|MT3006:Size|} => Header.Length;
+            }
+
+            class Viewed(byte[] data)
+            {
+                private readonly byte[] _data = data;
+                private readonly System.Buffers.ReadOnlySequence<byte> _all = new(data);
+                [MemoryBytes] public long Size => _data.Length;
+            }
+
             class Grown(byte[] key)
             {
                 private byte[] _tail = [];

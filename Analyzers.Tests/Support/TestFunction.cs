@@ -30,7 +30,8 @@ internal sealed class TestFunction : FunctionBuilder
 
     public Function Build(int? result = null) => Build("test", FunctionKind.Member, result ?? Null());
 
-    public Exploration Explore(ExecutionOptions? options = null) => CheckedRun.Of(Build(), options ?? new()).Exploration;
+    public Exploration Explore(ExecutionOptions? options = null) =>
+        CheckedRun.Of(Build(), options ?? new()).Exploration;
 
     private sealed class CopyType : IrType
     {

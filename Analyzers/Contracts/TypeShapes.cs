@@ -93,7 +93,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
         var shape = Of(type);
 
         // Of a list that no report takes, as it takes nothing in it, the elements can still be cast or handed over one by one.
-        argument ??= (shape.HasCopies || TaskResult(type) is not null ? null : CopyKeyOf(type)) ?? OnlyOwnOf(type) ?? (shape.HasCopies || TaskResult(type) is not null ? null : ByteHolders.In(type));
+        argument ??= (shape.HasCopies || TaskResult(type) is not null ? null : CopyKeyOf(type)) ?? OnlyOwnOf(type) ?? (shape.HasCopies || TaskResult(type) is not null ? null : BufferTypes.In(type));
         if (argument is not null && (!shape.HasCopies || (SymbolEqualityComparer.Default.Equals(argument, type) && !HasSingleCopies(shape))))
             shape = _byArgument.GetOrAdd(argument, copy => new(contracts, isReleased: true) { Argument = copy }).Of(type);
         if (shape.HasCopies)
@@ -103,7 +103,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
         return new Shape(ShapeKind.Copy, WrappedIn(type) ?? type, null, ImmutableArray<(string, Shape)>.Empty);
     }
 
-    private static ITypeSymbol? OnlyOwnOf(ITypeSymbol type) => IsSystem(type) && TaskResult(type) is null && ByteHolders.In(type) is null ? OnlyOwnIn(type) : null;
+    private static ITypeSymbol? OnlyOwnOf(ITypeSymbol type) => IsSystem(type) && TaskResult(type) is null && BufferTypes.In(type) is null ? OnlyOwnIn(type) : null;
 
     /// <summary>The copies that are the keys of a dictionary, or of a list of pairs: <c>Dictionary&lt;Batch, long&gt;</c>.</summary>
     private ITypeSymbol? CopyKeyOf(ITypeSymbol type) =>

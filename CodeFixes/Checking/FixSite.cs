@@ -103,7 +103,9 @@ internal sealed class FixSite
         && _source.MemberAt(old.Location.SourceSpan.Start) == Member;
 
     private bool IsForbiddenLeak(Diagnostic old) =>
-        Candidate!.Edit.Terms.MustNotLeak && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id && IsAboutSameCopy(old);
+        Candidate!.Edit.Terms.MustNotLeak
+        && old.Id == Descriptors.MT2001NotReleasedOnEveryPath.Id
+        && IsAboutSameCopy(old);
 
     /// <summary>
     /// A copy gets one finding for a rule, however many paths break it. If a warning about its reports stays after an edit of

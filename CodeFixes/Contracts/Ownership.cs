@@ -41,7 +41,7 @@ internal static class Ownership
         keeper is IFieldSymbol { DeclaredAccessibility: Accessibility.Private }
         && fault.Diagnostic.Id == Descriptors.MT1001NeverReported.Id
         && fault.Value is { } copy
-        && ByteHolders.IsOne(fault.TypeOf(copy))
+        && BufferTypes.HasSizeAsLength(fault.TypeOf(copy))
         && keeper.Locations.Any(declared => fault.Type.Contains(fault.NodeAt(declared)))
         && fault.Updates.Count == 0
         && !BuildProperties.FixesOnlyAttributes(fault.Source.Document.Project.AnalyzerOptions);

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Paths.Verdicts;
@@ -146,7 +147,11 @@ internal static class LocalCopyFix
         if ((newAccount ?? AccountFor(fault, place, updates, isOnlyFix)) is not { } account)
             return null;
         var isTracked = fault is { Subject: not (SubjectKind.Borrow or SubjectKind.Payload), KindOfHolder: null };
-        if (ViewSizes.IsOne(place.Type) && !isTracked && !(fault.Value is { } value && ViewSizes.IsWhole(fault, value)))
+        if (
+            BufferTypes.IsView(place.Type)
+            && !isTracked
+            && !(fault.Value is { } value && ViewSizes.IsWhole(fault, value))
+        )
             return Refused(
                 "a slice keeps its whole buffer alive, so its length is not its size. Hold a copy of its bytes."
             );

@@ -63,7 +63,10 @@ internal static class Repetition
         var isPlainValue =
             owner.IsReadOnly
             || owner.SpecialType is SpecialType.System_Array or SpecialType.System_Nullable_T
-            || (property.IsLibrary() && (owner.IsValueType || owner.Name == nameof(Tuple) || ByteHolders.IsOne(owner)));
+            || (
+                property.IsLibrary()
+                && (owner.IsValueType || owner.Name == nameof(Tuple) || BufferTypes.HasSizeAsLength(owner))
+            );
         return !property.IsStatic
             && (isPlainValue || (owner.IsKnownCollection() && !CollectionChanges.IsConcurrent(owner)));
     }

@@ -79,7 +79,12 @@ internal sealed class Surroundings(Fault fault, ExpressionSyntax operation)
     {
         if (!_replaced.TryGetValue(part, out var name))
             Before.Add(
-                Substitution.Declaration(fault, _replaced[part] = name = newName(), part, isConverted: part != operation)
+                Substitution.Declaration(
+                    fault,
+                    _replaced[part] = name = newName(),
+                    part,
+                    isConverted: part != operation
+                )
             );
         return name;
     }

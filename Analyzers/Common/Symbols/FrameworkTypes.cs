@@ -1,4 +1,5 @@
 global using static MemTrace.Analyzers.Common.FrameworkTypes;
+using MemTrace.Analyzers.Paths.Models;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Common;
@@ -19,6 +20,18 @@ internal static class FrameworkTypes
     }
 
     public static bool IsSpanOrMemory(ITypeSymbol type) => type.MetadataName is "Span`1" or "ReadOnlySpan`1" or "Memory`1" or "ReadOnlyMemory`1" && IsSystem(type);
+
+    /// <summary>Whether it is a .NET type that a row of the models names as a whole.</summary>
+    public static bool IsTagged(ITypeSymbol type, ModelTag tag) => ModelTable.Shipped.HasTag(tag, type.Name, "*") && IsSystem(type);
+
+    public static IEnumerable<ITypeSymbol> ArgumentsOf(ITypeSymbol? type) =>
+        type switch
+        {
+            IArrayTypeSymbol array => [array.ElementType],
+            IPointerTypeSymbol pointer => [pointer.PointedAtType],
+            INamedTypeSymbol named => named.TypeArguments.Concat(ArgumentsOf(named.ContainingType)),
+            _ => [],
+        };
 
     /// <summary>What an array holds, or a generic type by its last argument: the elements of a list, the values of a dictionary. Null of any other type.</summary>
     public static ITypeSymbol? HeldIn(ITypeSymbol type) => type switch

@@ -112,7 +112,7 @@ internal sealed class EntryChanges(Func<ISymbol?, bool> isLender, LoweringContex
         return [new(step.Syntax, part, OnlyGrows: added is not null, addsCachedBytes)];
 
         bool IsCachedBuffer(IOperation value) =>
-            ByteHolders.IsOne(value.Type)
+            BufferTypes.HasSizeAsLength(value.Type)
             && value.Type!.SpecialType != SpecialType.System_String
             && IsSurelyLent(value);
     }

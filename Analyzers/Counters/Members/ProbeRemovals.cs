@@ -33,7 +33,11 @@ internal static class ProbeRemovals
     /// <summary>Equal strings and buffers are presumed to have one length under any comparer.</summary>
     private static bool DefinesEquality(ISymbol collection, ITypeSymbol? element, LoweringContext context)
     {
-        if (element is null or ITypeParameterSymbol || ByteHolders.IsOne(element) || PlainTypes.IsScalar(element))
+        if (
+            element is null or ITypeParameterSymbol
+            || BufferTypes.HasSizeAsLength(element)
+            || PlainTypes.IsScalar(element)
+        )
             return false;
         var creations = context
             .Fields.AssignedValues(collection)

@@ -23,7 +23,10 @@ internal static class Refusals
     private static bool? IsBounded(IOperation? creation, LoweringContext context) =>
         creation switch
         {
-            IInvocationOperation call when MemberOperations.HasTag(call, ModelTag.Caps) => !ChannelWrites.Drops(context, call),
+            IInvocationOperation call when MemberOperations.HasTag(call, ModelTag.Caps) => !ChannelWrites.Drops(
+                context,
+                call
+            ),
             IInvocationOperation call when MemberOperations.HasTag(call, ModelTag.Uncapped) => false,
             IObjectCreationOperation { Constructor: { } made } when made.IsLibrary() => made.Parameters.Any(one =>
                 one.Type.SpecialType == SpecialType.System_Int32

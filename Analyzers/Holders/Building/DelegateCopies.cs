@@ -38,7 +38,8 @@ internal sealed class DelegateCopies(FlowGraph graph)
             : null;
 
     private static bool CanBeFilled(ITypeSymbol buffer) =>
-        buffer.SpecialType != SpecialType.System_String && !ModelTable.Shipped.HasTag(ModelTag.ReadOnly, buffer.Name, "*");
+        buffer.SpecialType != SpecialType.System_String
+        && !ModelTable.Shipped.HasTag(ModelTag.ReadOnly, buffer.Name, "*");
 
     /// <summary>The delegate is created here, or is in a read-only field. A parameter or an event can have any target.</summary>
     private FlowFunction? OnlyTargetOf(FlowCall call)

@@ -21,7 +21,7 @@ internal sealed class Dispatch(FlowGraph graph)
         && !method.HasTag(ModelTag.Consumes);
 
     public static bool MayHaveEqualArguments(ITypeSymbol one, ITypeSymbol other) =>
-        ValueShape.ArgumentsOf(one).Zip(ValueShape.ArgumentsOf(other), MayBeEqual).All(fits => fits);
+        ArgumentsOf(one).Zip(ArgumentsOf(other), MayBeEqual).All(fits => fits);
 
     public IMethodSymbol[] TargetsOf(FlowCall call) =>
         _targets.GetOrCompute(call, _ =>
@@ -72,7 +72,7 @@ internal sealed class Dispatch(FlowGraph graph)
     private static bool IsGenericDecorator(IMethodSymbol implementation, IMethodSymbol method) =>
         implementation.ContainingType.AllInterfaces.Any(parent =>
             SymbolFacts.Same(parent, method.ContainingType)
-            && parent.TypeArguments.SelectMany(ValueShape.ArgumentsOf).OfType<ITypeParameterSymbol>().Any()
+            && parent.TypeArguments.SelectMany(ArgumentsOf).OfType<ITypeParameterSymbol>().Any()
         );
 
     /// <summary>The types that the receiver is created with, here or in the constructors that set its field. Null if one is unknown.</summary>

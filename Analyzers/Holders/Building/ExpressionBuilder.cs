@@ -48,8 +48,10 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
                 Type: IPointerTypeSymbol,
                 Operand.Type.SpecialType: SpecialType.System_IntPtr
             } cast => _addresses.Of(cast.Operand, cast.Type),
-            IInvocationOperation call when call.TargetMethod.IsLibrary() && call.TargetMethod.HasTag(ModelTag.Addresses) =>
-                _addresses.Invoke(call),
+            IInvocationOperation call
+                when call.TargetMethod.IsLibrary() && call.TargetMethod.HasTag(ModelTag.Addresses) => _addresses.Invoke(
+                call
+            ),
             IInvocationOperation call => CompiledOut.Is(call) ? null : member.Calls.Invoke(call),
             IObjectCreationOperation creation => Initialize(member.Calls.Create(creation), creation.Initializer),
             ITypeParameterObjectCreationOperation creation => Initialize(New(creation), creation.Initializer),

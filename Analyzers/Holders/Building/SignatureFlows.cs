@@ -78,7 +78,12 @@ internal sealed class SignatureFlows(FlowCall call, GraphWriter writer)
 
         var stored = Gather(collection, port => port != target);
         foreach (var one in collection is IArrayTypeSymbol ? CollectionsIn(receiver) : [receiver])
-            writer.Link(stored, one, EdgeKind.Write, isPossible: !operation.Inserts || call.Method.HasTag(ModelTag.Weak));
+            writer.Link(
+                stored,
+                one,
+                EdgeKind.Write,
+                isPossible: !operation.Inserts || call.Method.HasTag(ModelTag.Weak)
+            );
     }
 
     /// <summary><c>AddToAny([_fast, _slow], page)</c> stores into the collections from which its array was made.</summary>

@@ -16,13 +16,13 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
     public bool IsListed(ITypeSymbol type) =>
         type.SpecialType == SpecialType.None
         && _isListed.GetOrCompute(type, _ =>
-            IsByteBuilder(type) || ElementsOf(type).Any(HasBuffer) || PartsOf(type).Any(IsListed)
+            BufferTypes.IsByteBuilder(type) || ElementsOf(type).Any(HasBuffer) || PartsOf(type).Any(IsListed)
         );
 
     /// <summary>Nothing for a type that cannot grow.</summary>
     private static IEnumerable<ITypeSymbol> ElementsOf(ITypeSymbol type) =>
         type is INamedTypeSymbol && Is(type, ModelTag.Collects) && !Is(type, ModelTag.Closed)
-            ? type.SelfAndBases().Where(IsSystem).SelectMany(ValueShape.ArgumentsOf)
+            ? type.SelfAndBases().Where(IsSystem).SelectMany(ArgumentsOf)
             : [];
 
     /// <summary>A delegate, a comparer and a weak reference keep no value of their type argument.</summary>
@@ -33,18 +33,16 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
             type.TypeKind is TypeKind.Delegate or TypeKind.Pointer
             || onlyTakesValues
             || ModelTable.Shipped.HasTag(ModelTag.Empty, type.Name, "*");
-        return keepsNothing ? [] : ValueShape.ArgumentsOf(type);
+        return keepsNothing ? [] : ArgumentsOf(type);
     }
-
-    private static bool IsByteBuilder(ITypeSymbol type) =>
-        type is INamedTypeSymbol
-        && type.SelfAndBases().Any(part => HasTag(part, ModelTag.Builds) && ValueShape.ArgumentsOf(part).All(IsByte));
 
     private bool HasBuffer(ITypeSymbol element) =>
         ContentsOf(element)
             .Exists(part =>
-                IsBuffer(part, unit => unit.IsUnmanagedType)
-                || MembersOf(part).SelectMany(ContentsOf).Any(member => IsBuffer(member, IsByte))
+                BufferTypes.IsBuffer(part, unit => unit.IsUnmanagedType)
+                || MembersOf(part)
+                    .SelectMany(ContentsOf)
+                    .Any(member => BufferTypes.IsBuffer(member, BufferTypes.IsByte))
             );
 
     /// <summary>The type, and those in its tuples, tasks and collections.</summary>
@@ -52,10 +50,6 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
         Graphs.Closure([type], outer =>
             IsSystem(outer) || ValueShape.ElementOf(outer) is not null ? PartsOf(outer) : []
         );
-
-    private static bool IsBuffer(ITypeSymbol type, Func<ITypeSymbol, bool> isUnit) =>
-        IsByteBuilder(type)
-        || ((type is IArrayTypeSymbol || HasTag(type, ModelTag.Buffers)) && ValueShape.ArgumentsOf(type).All(isUnit));
 
     private IEnumerable<ITypeSymbol> MembersOf(ITypeSymbol element) =>
         from part in element.SelfAndBases()
@@ -70,10 +64,5 @@ internal sealed class CollectionTypes(IAssemblySymbol project)
             ? member is IFieldSymbol or { IsAbstract: true }
             : member.DeclaredAccessibility == Accessibility.Public;
 
-    private static bool IsByte(ITypeSymbol type) => type.SpecialType == SpecialType.System_Byte;
-
-    private static bool Is(ITypeSymbol type, ModelTag tag) => type.SelfAndBases().Any(part => HasTag(part, tag));
-
-    private static bool HasTag(ITypeSymbol type, ModelTag tag) =>
-        ModelTable.Shipped.HasTag(tag, type.Name, "*") && IsSystem(type);
+    private static bool Is(ITypeSymbol type, ModelTag tag) => type.SelfAndBases().Any(part => IsTagged(part, tag));
 }

@@ -23,7 +23,9 @@ internal sealed class Comparisons(Func<IOperation, bool> isSubject, Func<object?
             };
 
         bool IsSubject(IOperation value) =>
-            isPresent(code.Bare(value)) || isPresent(code.Resolve(value)) || Asked(code.Resolve(value), ModelTag.Amount);
+            isPresent(code.Bare(value))
+            || isPresent(code.Resolve(value))
+            || Asked(code.Resolve(value), ModelTag.Amount);
 
         bool Asked(IOperation query, ModelTag tag) =>
             ExpressionReader.SymbolOf(query) is { ContainingType: { } type } member

@@ -50,7 +50,8 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         _hasCollection ??= Contents()
             .Select(content => content.Shape)
             .Any(part =>
-                !part.IsBuffer && (part.Type is IArrayTypeSymbol || part.HasTag(ModelTag.Collects) || part.HasTag(ModelTag.Lists))
+                !part.IsBuffer
+                && (part.Type is IArrayTypeSymbol || part.HasTag(ModelTag.Collects) || part.HasTag(ModelTag.Lists))
             );
 
     /// <summary>A channel, or one of its ends.</summary>
@@ -108,15 +109,6 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
             Kind == ShapeKind.Object && !type.IsSealed
                 ? [this, .. table.SubtypesOf(type).Where(other => !SymbolFacts.Same(other, type)).Select(table.Of)]
                 : [this];
-
-    public static IEnumerable<ITypeSymbol> ArgumentsOf(ITypeSymbol? type) =>
-        type switch
-        {
-            IArrayTypeSymbol array => [array.ElementType],
-            IPointerTypeSymbol pointer => [pointer.PointedAtType],
-            INamedTypeSymbol named => named.TypeArguments.Concat(ArgumentsOf(named.ContainingType)),
-            _ => [],
-        };
 
     /// <summary>The element type of a sequence or an enumerator. Null for any other type.</summary>
     public static ITypeSymbol? ElementOf(ITypeSymbol type) =>

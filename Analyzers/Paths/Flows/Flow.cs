@@ -48,7 +48,9 @@ internal sealed class Flow
         _hasOnlyRented ??= Functions
             .SelectMany(function => function.Code)
             .All(instruction =>
-                (instruction.Data.Value as Acquisition ?? (instruction.Data.Value as Field)?.Owned) is null or { IsRented: true }
+                (instruction.Data.Value as Acquisition ?? (instruction.Data.Value as Field)?.Owned)
+                    is null
+                        or { IsRented: true }
                 && instruction.Op != OpCode.Report
             );
 

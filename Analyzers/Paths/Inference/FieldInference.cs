@@ -254,7 +254,7 @@ internal sealed class FieldInference(
         var isMoved = (content.Whole & Effect.Changes) != 0 || user.Clears(field);
         var targets = content.Fields.Cast<ISymbol>().Where(other => !SymbolFacts.Same(other, field)).ToList();
         facts.IsSettledByLength |=
-            content.Length.HasFlag(Effect.Releases) && ByteHolders.IsOne(field.HeldType()) && !isBeingBuilt;
+            content.Length.HasFlag(Effect.Releases) && BufferTypes.HasSizeAsLength(field.HeldType()) && !isBeingBuilt;
         facts.IsSettled |= settles || facts.IsSettledByLength || (isMoved && targets.Exists(IsOwned));
         facts.IsSettledAsCopy |= (content.Whole & (Effect.Reports | Effect.Releases)) != 0;
         facts.IsDisposedByOwnType |= (content.Whole & Effect.Disposes) != 0 && IsInOwnType(user.Method, field);

@@ -32,7 +32,8 @@ internal class FunctionBuilder(int parameterCount)
     public int Not(int value) => Emit(OpCode.Equal, [value, Const(0)]);
 
     /// <summary>Tests for null. A value that is declared as never null can be null only for a guard against just that.</summary>
-    public int IsNull(int value, bool isGuard = false) => Emit(OpCode.Equal, [value, Null()], isGuard ? default(Operand) : true);
+    public int IsNull(int value, bool isGuard = false) =>
+        Emit(OpCode.Equal, [value, Null()], isGuard ? default(Operand) : true);
 
     public int Load(int target, Field field) => Emit(OpCode.Load, [target], field, field.Type);
 

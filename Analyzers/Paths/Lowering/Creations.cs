@@ -58,7 +58,7 @@ internal static class Creations
     /// <summary>Whether a constructor makes a buffer that cannot grow, as in <c>new MemoryStream(page)</c>.</summary>
     public static bool IsOverFixedBytes(IMethodSymbol constructor) =>
         constructor.Parameters is [var bytes, ..]
-        && ByteHolders.IsOne(bytes.Type)
+        && BufferTypes.HasSizeAsLength(bytes.Type)
         && constructor.ContainingType.BaseType?.Name == nameof(Stream)
         && ModelTable.Shipped.HasTag(ModelTag.Wraps, constructor.ContainingType.Name, "new");
 

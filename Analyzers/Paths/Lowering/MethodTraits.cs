@@ -13,7 +13,17 @@ namespace MemTrace.Analyzers.Paths.Lowering;
 internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context, bool isAnnotated)
 {
     /// <summary>The rows that say what a member does with the bytes that it gets.</summary>
-    private static readonly ModelTag[] s_payloadRows = [ModelTag.Copies, ModelTag.Encodes, ModelTag.Feeds, ModelTag.Writes, ModelTag.Parses, ModelTag.Wraps, ModelTag.Reads, ModelTag.Borrows];
+    private static readonly ModelTag[] s_payloadRows =
+    [
+        ModelTag.Copies,
+        ModelTag.Encodes,
+        ModelTag.Feeds,
+        ModelTag.Writes,
+        ModelTag.Parses,
+        ModelTag.Wraps,
+        ModelTag.Reads,
+        ModelTag.Borrows,
+    ];
 
     private readonly bool _isLibrary = method.IsLibrary();
 
@@ -109,7 +119,7 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
             | If(method.IsDisposal(), CalleeTraits.Disposal)
             | If(method.Parameters.All(IsOnlyRead), CalleeTraits.ReadsArguments)
             | If(MayStore || (isExternal && HasRow(ModelTag.Stores)), CalleeTraits.Stores)
-            | If(context.Contracts.HasReports && ByteHolders.IsMeasuredBy(method), CalleeTraits.MayMeasure)
+            | If(context.Contracts.HasReports && BufferTypes.IsMeasuredBy(method), CalleeTraits.MayMeasure)
             | If(MayComputeSize, CalleeTraits.MayComputeSize)
             | If(MayKeepBytes, CalleeTraits.MayKeepBytes)
             | If(isExternal && HasRow(ModelTag.Wraps), CalleeTraits.Wraps)
@@ -136,7 +146,8 @@ internal sealed class MethodTraits(IMethodSymbol method, LoweringContext context
     private static bool IsOnlyRead(IParameterSymbol parameter)
     {
         var isBuiltIn = parameter.Type.SpecialType is not (SpecialType.None or SpecialType.System_Array);
-        var isReadOnly = IsSystem(parameter.Type) && ModelTable.Shipped.HasTag(ModelTag.ReadOnly, parameter.Type.Name, "*");
+        var isReadOnly =
+            IsSystem(parameter.Type) && ModelTable.Shipped.HasTag(ModelTag.ReadOnly, parameter.Type.Name, "*");
         return IsPassedByValue(parameter) && (isBuiltIn || isReadOnly);
     }
 

@@ -200,7 +200,7 @@ internal sealed class SizeFlows(LoweringContext context, INamedTypeSymbol type) 
             IInvocationOperation { Arguments: [var only] } => only.Value.WithoutConversions(),
             _ => null,
         };
-        return NumericTypes.IsNumeric(number.Type) && ByteHolders.IsOne(measured?.Type) ? measured : null;
+        return NumericTypes.IsNumeric(number.Type) && BufferTypes.HasSizeAsLength(measured?.Type) ? measured : null;
     }
 
     private bool IsNumberFromCaller(ISymbol? variable) =>

@@ -136,7 +136,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.View => IsSpanOrMemory(Symbol) || Symbol is IPointerTypeSymbol,
             TypeTraits.PlainData => Has(TypeTraits.Scalar)
                 || (HasOnlyScalars() && !Has(TypeTraits.HoldsCopies | TypeTraits.View | TypeTraits.Reportable)),
-            TypeTraits.ByteHolder => ByteHolders.IsOne(Symbol),
+            TypeTraits.ByteHolder => BufferTypes.HasSizeAsLength(Symbol),
             TypeTraits.Span => Has(TypeTraits.Pointer) || (Symbol.IsRefLikeType && Has(TypeTraits.View)),
             TypeTraits.Array => Symbol is IArrayTypeSymbol,
             TypeTraits.Pointer => Symbol is IPointerTypeSymbol,

@@ -68,7 +68,10 @@ internal sealed class DisposalFlags(LoweringContext context)
     /// <summary>Whether a constructor writes the field, or leaves that to another one of its type.</summary>
     private bool Initializes(IMethodSymbol constructor, Field field)
     {
-        var callees = context.Callees.TryLower(constructor)?.Body.Code.Select(call => call.Data.Value).OfType<MethodCallee>()
+        var callees = context
+            .Callees.TryLower(constructor)
+            ?.Body.Code.Select(call => call.Data.Value)
+            .OfType<MethodCallee>()
             ?? [];
         return ValuesStored(constructor, field).Any()
             || callees.Any(chained =>

@@ -49,7 +49,13 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<CheckedRun>
             .. UncheckedParts.OwnDoubts(run, member),
         ];
         var seemsClean = verdicts.TrueForAll(verdict => verdict.IsDoubtedSuggestion);
-        if ((UncheckedParts.UnexploredCode(run, member) ?? (seemsClean ? UncheckedParts.EndlessLife(run, member) : null)) is { } gap)
+        if (
+            (
+                UncheckedParts.UnexploredCode(run, member)
+                ?? (seemsClean ? UncheckedParts.EndlessLife(run, member) : null)
+            ) is
+            { } gap
+        )
             verdicts.Add(gap);
         if (options.Doubt is { } reason)
             verdicts = verdicts.ConvertAll(verdict => verdict with { Doubt = new(verdict.Site, reason) });

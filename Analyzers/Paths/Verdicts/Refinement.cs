@@ -122,7 +122,10 @@ internal abstract class Refinement(Inquiry inquiry, Outcome first, int budget)
             MayGainFromMoreStates && Retry("To keep more paths apart", Options with { StatesPerJoin = MoreStates() })
         ) { }
 
-        if (UncheckedParts.Unreached(Outcome.Runs[0]) is not null && UnreachedLimits().Values.All(limit => limit <= WideBound))
+        if (
+            UncheckedParts.Unreached(Outcome.Runs[0]) is not null
+            && UnreachedLimits().Values.All(limit => limit <= WideBound)
+        )
             Undo(
                 Shortcuts.Cut,
                 "To allow more copies",

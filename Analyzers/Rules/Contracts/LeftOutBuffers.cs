@@ -35,14 +35,13 @@ internal sealed class LeftOutBuffers
             return [];
         var buffers = type.GetMembers()
             .OfType<IFieldSymbol>()
-            .Where(field => !field.IsStatic && (field.Type is IArrayTypeSymbol || IsMemory(field.Type)))
+            .Where(field =>
+                !field.IsStatic && (field.Type is IArrayTypeSymbol || BufferTypes.IsView(field.Type.WithoutNullable()))
+            )
             .Select(field => field.AssociatedSymbol ?? (ISymbol?)CapturedParameters.In(field) ?? field)
             .ToList();
         return buffers.Count < 2 ? [] : new LeftOutBuffers(size, buffers, new(type, file, cancellation)).Find(type);
     }
-
-    private static bool IsMemory(ITypeSymbol? type) =>
-        type?.WithoutNullable() is { Name: "Memory" or "ReadOnlyMemory" or "ArraySegment" } memory && IsSystem(memory);
 
     /// <summary>The buffer that an expression is a view of, or else the expression.</summary>
     private static IOperation WholeOf(IOperation value)
@@ -51,7 +50,7 @@ internal sealed class LeftOutBuffers
         {
             IConversionOperation conversion => conversion.Operand,
             ICoalesceOperation choice => choice.Value,
-            _ when !IsMemory(value.Type) => null,
+            _ when !BufferTypes.IsView(value.Type?.WithoutNullable()) => null,
             IImplicitIndexerReferenceOperation slice => slice.Instance,
             IInvocationOperation call when call.TargetMethod.IsLibrary() => call.Instance
                 ?? call.Arguments.FirstOrDefault()?.Value,

@@ -69,7 +69,8 @@ internal sealed record AccountUpdate(Account Account, ExpressionSyntax Node, Exp
         edit.Replace(
             Amount,
             Minus is not null ? "-" + Substitution.AsOperand(amount)
-                : Amount.Parent is PrefixUnaryExpressionSyntax or BinaryExpressionSyntax ? Substitution.AsOperand(amount)
+                : Amount.Parent is PrefixUnaryExpressionSyntax or BinaryExpressionSyntax
+                    ? Substitution.AsOperand(amount)
                 : amount
         );
 

@@ -49,7 +49,9 @@ internal static class UnannotatedCounter
             .Closure<SyntaxNode>([amount], code => PartsOf(code).SelectMany(DefinitionsOf))
             .SelectMany(PartsOf)
             .OfType<MemberAccessExpressionSyntax>()
-            .Any(read => ByteHolders.IsOne(ModelOf(read)?.GetTypeInfo(read.Expression, fault.CancellationToken).Type));
+            .Any(read =>
+                BufferTypes.HasSizeAsLength(ModelOf(read)?.GetTypeInfo(read.Expression, fault.CancellationToken).Type)
+            );
 
         static IEnumerable<ExpressionSyntax> PartsOf(SyntaxNode code) =>
             code.DescendantNodesAndSelf().OfType<ExpressionSyntax>();

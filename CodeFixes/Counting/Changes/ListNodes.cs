@@ -28,7 +28,7 @@ internal static class ListNodes
             && SymbolEqualityComparer.Default.Equals(value, element);
 
         bool HasNode(ITypeSymbol? type) =>
-            type is not null && Graphs.Closure([type], ValueShape.ArgumentsOf).Exists(IsNode);
+            type is not null && Graphs.Closure([type], FrameworkTypes.ArgumentsOf).Exists(IsNode);
 
         bool Changes(ExpressionSyntax code, ISymbol symbol) =>
             symbol is IPropertySymbol member

@@ -39,7 +39,9 @@ internal static class StoreUses
         if (!startsEmpty)
             return $"'{store.Name}' may start with elements, or drop some by itself. Count it by hand.";
 
-        var unknown = Substitution.UsesOf(fault, store).FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
+        var unknown = Substitution
+            .UsesOf(fault, store)
+            .FirstOrDefault(use => !IsKnownChange(use) && !KeepsEachSize(use))
             ?? ListNodes.UnseenChange(fault, store.HeldType());
         return unknown is not null ? WhyUnknown(unknown, store) : InactiveCode.Obstacle(fault.Type, store.Name);
 

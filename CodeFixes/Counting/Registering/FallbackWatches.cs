@@ -28,8 +28,7 @@ internal sealed class FallbackWatches(Registrations registrations, CancellationT
             || !Tried.TryGetValue(field, out var cause)
         )
             return null;
-        var subject =
-            field == FieldId.Of(warning.Holder!) ? "The field" : $"Its objects are in '{field.Name}', which";
+        var subject = field == FieldId.Of(warning.Holder!) ? "The field" : $"Its objects are in '{field.Name}', which";
         return $"{subject} cannot be watched, because {cause ?? "its warning stays with the watch. Review the new call."}";
     }
 

@@ -88,7 +88,7 @@ internal static class EntryMembers
         return new(
             (reader ?? stored).Name,
             TypeOfValueIn(stored),
-            IsReadable: reader is not null && !(ViewSizes.IsOne(field.Type) && IsComputedByItsType(stored)),
+            IsReadable: reader is not null && !(BufferTypes.IsView(field.Type) && IsComputedByItsType(stored)),
             IsFixed: field.IsReadOnly || field.ContainingType.IsValueType || IsOnlyInitialized(fault, stored)
         );
     }

@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -34,7 +35,7 @@ internal static class Nulls
                 code
             )
                 is { IsValueType: true, IsUnmanagedType: false } type
-                && !ViewSizes.IsOne(type),
+                && !BufferTypes.IsView(type),
             _ => false,
         };
 }

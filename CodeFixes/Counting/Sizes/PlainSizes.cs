@@ -26,7 +26,9 @@ internal static class PlainSizes
             .Select(fault.SymbolOf)
             .OfType<ILocalSymbol>()
             .Where(local =>
-                ByteHolders.IsOne(local.Type) && local.Type.IsReferenceType && CopyPlaces.IsDisposable(local.Type)
+                BufferTypes.HasSizeAsLength(local.Type)
+                && local.Type.IsReferenceType
+                && CopyPlaces.IsDisposable(local.Type)
             )
             .SelectMany(stream => Substitution.UsesOf(fault, stream))
             .Any(use =>
@@ -41,7 +43,7 @@ internal static class PlainSizes
     public static string? Of(string value, ITypeSymbol type, bool mayBeNull = false)
     {
         // A stream that cannot seek throws when it is asked for its length.
-        if (!ByteHolders.IsOne(type) || type.Name == nameof(Stream) || LengthOf(type) is not { } member)
+        if (!BufferTypes.HasSizeAsLength(type) || type.Name == nameof(Stream) || LengthOf(type) is not { } member)
             return null;
         var length = mayBeNull ? $"{value}?.{member} ?? 0" : $"{value}.{member}";
         return ((type as INamedTypeSymbol)?.TypeArguments.FirstOrDefault() ?? TypeShapes.SequenceElement(type)) switch

@@ -69,7 +69,7 @@ internal sealed class SizeTerms(Fault fault)
             ? [array.ElementType]
             : (type as INamedTypeSymbol)?.TypeArguments ?? [];
         var hasBuffer =
-            (ByteHolders.IsOne(type) && !contents.IsEmpty)
+            (BufferTypes.HasSizeAsLength(type) && !contents.IsEmpty)
             || contents.Any(content =>
                 content.SpecialType == SpecialType.System_Byte || Of(path, content).Exists(term => !term.IsText)
             );
@@ -84,9 +84,11 @@ internal sealed class SizeTerms(Fault fault)
                 term with
                 {
                     Path = path,
-                    Obstacle = ViewSizes.IsOne(term.Type) ? $"may have slices. {ViewSizes.WhySliceHasNoSize}" : term.Obstacle,
+                    Obstacle = BufferTypes.IsView(term.Type)
+                        ? $"may have slices. {ViewSizes.WhySliceHasNoSize}"
+                        : term.Obstacle,
                     Bytes =
-                        term.Bytes is null || ViewSizes.IsOne(term.Type)
+                        term.Bytes is null || BufferTypes.IsView(term.Type)
                             ? null
                             : $"{path}.Sum({name} => (long){Substitution.AsOperand(term.Bytes)})",
                     IsReplaceable = term.IsReplaceable || !IsImmutableArray(collection),

@@ -12,16 +12,13 @@ internal static class ViewSizes
     public const string WhySliceHasNoSize =
         "A slice keeps its whole buffer alive, so its length is not its size. Keep an array, or count that buffer by hand.";
 
-    public static bool IsOne(ITypeSymbol type) =>
-        FrameworkTypes.IsSpanOrMemory(type) || type.MetadataName is "ArraySegment`1" or "ReadOnlySequence`1";
-
     /// <summary>Code may write to the cache through any other view, and a copy would hide that.</summary>
     public static bool CanCopy(ITypeSymbol? type) => type?.MetadataName == "ReadOnlyMemory`1";
 
     /// <summary>Whether an inserted element has a view that is not known to cover its buffer.</summary>
     public static bool MayStoreSlice(Fault fault, CollectionChange insertion, HeldSize size) =>
         size.Terms.Exists(term =>
-            IsOne(term.Type)
+            BufferTypes.IsView(term.Type)
             && !ElementParts.Of(fault, insertion).Any(part => part.Path == term.Path && IsWhole(fault, part.Code))
         );
 

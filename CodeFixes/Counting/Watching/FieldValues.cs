@@ -141,7 +141,9 @@ internal sealed class FieldValues
 
     /// <summary>An element that is a collection can be filled by any code that reads it.</summary>
     private static bool HasNestedCollection(ITypeSymbol type) =>
-        Graphs.Closure(ValueShape.ArgumentsOf(type), ValueShape.ArgumentsOf).Exists(inner => inner.IsKnownCollection());
+        Graphs
+            .Closure(FrameworkTypes.ArgumentsOf(type), FrameworkTypes.ArgumentsOf)
+            .Exists(inner => inner.IsKnownCollection());
 
     private bool IsNeverNull(ExpressionSyntax value) =>
         value switch

@@ -76,7 +76,7 @@ internal static class HolderWatch
     /// <summary>It is a delegate or a task, or a collection whose values are.</summary>
     private static bool HoldsOnlyCode(ITypeSymbol type) =>
         Graphs
-            .Closure([type], outer => ValueShape.ArgumentsOf(outer).Reverse().Take(1))
+            .Closure([type], outer => FrameworkTypes.ArgumentsOf(outer).Reverse().Take(1))
             .Exists(part =>
                 part.TypeKind == TypeKind.Delegate || part.ToDisplayString().TrimEnd('?') == typeof(Task).FullName
             );

@@ -40,7 +40,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> count
     private readonly ILookup<ISymbol?, (ISymbol User, INamedTypeSymbol Type)> _uses = (
         from type in code.Types
         from use in SolutionCode.FieldsOf(type).Append((Symbol: type, Type: type.BaseType ?? type))
-        from generic in Graphs.Closure([use.Type], ValueShape.ArgumentsOf).OfType<INamedTypeSymbol>()
+        from generic in Graphs.Closure([use.Type], FrameworkTypes.ArgumentsOf).OfType<INamedTypeSymbol>()
         where generic.IsGenericType && code.Shapes.HasSource(generic)
         select (User: use.Symbol, Type: generic)
     ).ToLookup(use => use.Type.OriginalDefinition, SymbolEqualityComparer.Default);

@@ -120,7 +120,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
         {
             { Kind: not (ShapeKind.Container or ShapeKind.Object) } => [],
             { Parts: [{ Type.Name: "KeyValuePair", Parts: [_, var value] }] } => [value.Type],
-            { Parts: [] } => ValueShape.ArgumentsOf(collection),
+            { Parts: [] } => FrameworkTypes.ArgumentsOf(collection),
             _ => shape.Parts.Select(part => part.Type),
         };
         return elements.Select(PayloadOf).DefaultIfEmpty().Max();

@@ -49,7 +49,7 @@ internal sealed class StorageFinder(SolutionCode code, Payloads payloads, CacheS
             { Kind: ShapeKind.Container } => ValueShape.ElementOf(type) is not null || type is IArrayTypeSymbol,
             { Kind: ShapeKind.Library } => Vocabulary.Cache.IsIn(type.Name)
                 || type.AllInterfaces.Any(face => face.Name == "IDictionary"),
-            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || ValueShape.ArgumentsOf(type).Any(),
+            { Kind: ShapeKind.Object } own => own.Parts.Length > 0 || FrameworkTypes.ArgumentsOf(type).Any(),
             _ => false,
         };
 

@@ -184,7 +184,8 @@ internal sealed class FreeLists(FlowGraph graph, ElementRemovals removals)
         if (call.Arguments[port] is not { Shape.Kind: ShapeKind.Bytes } buffer)
             return null;
         var declared = port == 0 ? null : call.Method.OriginalDefinition.Parameters[port - 1].Type;
-        var isFilled = call.Method.HasTag(ModelTag.Erases) || (port != call.Self && declared?.Name is "Span" or "Memory");
+        var isFilled =
+            call.Method.HasTag(ModelTag.Erases) || (port != call.Self && declared?.Name is "Span" or "Memory");
         var hasEdge = buffer.In.Exists(edge => edge.Kind == EdgeKind.Fill && edge.Syntax == call.Syntax);
         return isFilled ? UseKind.Overwritten
             : !hasEdge && call.Method.HasTag(ModelTag.Reads) ? UseKind.Read

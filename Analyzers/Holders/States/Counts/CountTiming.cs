@@ -57,7 +57,9 @@ internal static class CountTiming
 
     /// <summary><c>new Timer(Send, copy, delay, period)</c>: the bytes wait before any code of the task runs.</summary>
     public static bool IsScheduled(Chain task) =>
-        task.Store.Function.Calls.Exists(call => call.Syntax == task.Store.Syntax && call.Method.HasTag(ModelTag.Schedules));
+        task.Store.Function.Calls.Exists(call =>
+            call.Syntax == task.Store.Syntax && call.Method.HasTag(ModelTag.Schedules)
+        );
 
     /// <summary><c>if (!budget.TryAdd(size)) _overflow.Add(copy);</c>: an annotated <c>Try…</c> method that refuses has counted nothing.</summary>
     public static bool IsRefused(Count count, Chain chain) =>

@@ -127,7 +127,8 @@ internal sealed class AsyncCallees(Solver solver, FlowGraph graph, Tiers tiers, 
     /// <summary><c>ConfigureAwait</c>, <c>WhenAll</c></summary>
     private static bool PassesTaskOn(FlowCall call) => call.TaskArguments.Any();
 
-    private bool IsInstant(FlowCall call) => !graph.Shapes.HasSource(call.Method) && call.Method.HasTag(ModelTag.Instant);
+    private bool IsInstant(FlowCall call) =>
+        !graph.Shapes.HasSource(call.Method) && call.Method.HasTag(ModelTag.Instant);
 
     private static bool IsDelegate(FlowCall call) => call.Method.MethodKind == MethodKind.DelegateInvoke;
 

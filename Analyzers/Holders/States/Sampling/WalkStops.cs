@@ -35,7 +35,7 @@ internal static class WalkStops
             .Any(HasResult);
 
     private static List<ITypeSymbol> PartsOf(ITypeSymbol type) =>
-        Graphs.Closure([type], outer => outer.TypeKind == TypeKind.Delegate ? [] : ValueShape.ArgumentsOf(outer));
+        Graphs.Closure([type], outer => outer.TypeKind == TypeKind.Delegate ? [] : ArgumentsOf(outer));
 
     /// <summary>A task stands for its result, so no access path shows it.</summary>
     private static bool HasResult(ITypeSymbol type) =>

@@ -22,5 +22,6 @@ internal static class WatchLimits
     private static bool HasValuePerFlow(ISymbol field) =>
         ((field as IPropertySymbol)?.BackingField() ?? field).HasAttribute(nameof(ThreadStaticAttribute))
         || AccessSlot.TypeOf(field) is { } type
-            && type.SelfAndBases().Any(part => IsSystem(part) && ModelTable.Shipped.HasTag(ModelTag.Ambient, part.Name, "*"));
+            && type.SelfAndBases()
+                .Any(part => IsSystem(part) && ModelTable.Shipped.HasTag(ModelTag.Ambient, part.Name, "*"));
 }

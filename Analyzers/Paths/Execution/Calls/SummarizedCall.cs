@@ -206,7 +206,11 @@ internal sealed class SummarizedCall(Callee callee, Value[] arguments, Summary s
                     summary.Doubt is { } reason ? reason with { Site = doubt.Site, Kind = doubt.Kind } : doubt
                 );
             else if (fate == Fate.Transferred)
-                CopyEvents.Transfer(path, copy, new(state.Unreported(copy), ArgumentForm.Argument, copy.Type, path.Site));
+                CopyEvents.Transfer(
+                    path,
+                    copy,
+                    new(state.Unreported(copy), ArgumentForm.Argument, copy.Type, path.Site)
+                );
             else
                 CopyEvents.Note(
                     path,

@@ -164,6 +164,6 @@ internal sealed class CreationLowering(BodyBuilder code)
 
     private static bool ReplacesBytes(IWithOperation with) =>
         with.Initializer.Initializers.Any(set =>
-            set.Type is { SpecialType: not SpecialType.System_String } type && ByteHolders.IsOne(type)
+            set.Type is { SpecialType: not SpecialType.System_String } type && BufferTypes.HasSizeAsLength(type)
         );
 }

@@ -63,7 +63,9 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     private bool MayResizeReceiver =>
         code.Context.Contracts.HasReports
         && (HasRow(ModelTag.Writes) || HasRow(ModelTag.Resizes))
-        && ByteHolders.IsOne((call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type);
+        && BufferTypes.HasSizeAsLength(
+            (call.Instance ?? call.Arguments.FirstOrDefault()?.Value)?.WithoutConversions().Type
+        );
 
     /// <summary>Lowers what comes after the call, and returns the value that stands for its result.</summary>
     public int LowerAfterCall(int result)
@@ -122,7 +124,10 @@ internal sealed class PayloadLowering(BodyBuilder code, CallSite call)
     /// <summary>The reservation that the call makes or resizes, which is null after a refusal. Null for any other call.</summary>
     private int? ReservationOf(int result)
     {
-        if (!_method.IsInSource() && ModelTable.Shipped.HasTag(ModelTag.Reserves, _method.ContainingType.Name, _method.Name))
+        if (
+            !_method.IsInSource()
+            && ModelTable.Shipped.HasTag(ModelTag.Reserves, _method.ContainingType.Name, _method.Name)
+        )
             return code.Choose(result, () => call.Operands[0], code.Null);
         var given = _method.Parameters.Where(parameter => parameter.RefKind == RefKind.Out).Select(call.OperandFor);
         return IsReservation(_method, code.Context) ? given.Append(result).First() : null;

@@ -3,15 +3,32 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Common;
 
-/// <summary>The .NET types that hold bytes or text themselves, so that their length says how large they are.</summary>
-internal static class ByteHolders
+/// <summary>Tells from a .NET type alone what kind of buffer it is.</summary>
+internal static class BufferTypes
 {
-    /// <summary>A list of objects is none, because its length says nothing about the size of those objects.</summary>
-    public static bool IsOne(ITypeSymbol? type)
+    /// <summary>A buffer of fixed length whose elements are all units, or one of bytes that grows.</summary>
+    public static bool IsBuffer(ITypeSymbol type, Func<ITypeSymbol, bool> isUnit) =>
+        IsByteBuilder(type)
+        || ((type is IArrayTypeSymbol || IsTagged(type, ModelTag.Buffers)) && ArgumentsOf(type).All(isUnit));
+
+    /// <summary>A <c>MemoryStream</c>, a <c>List&lt;byte&gt;</c>, or a class that derives from one.</summary>
+    public static bool IsByteBuilder(ITypeSymbol type) =>
+        type is INamedTypeSymbol
+        && type.SelfAndBases().Any(part => IsTagged(part, ModelTag.Builds) && ArgumentsOf(part).All(IsByte));
+
+    /// <summary>It shows all or a part of other buffers, and keeps them alive.</summary>
+    public static bool IsView(ITypeSymbol? type) =>
+        type is not null
+        && (IsSpanOrMemory(type) || (type.MetadataName is "ArraySegment`1" or "ReadOnlySequence`1" && IsSystem(type)));
+
+    public static bool IsByte(ITypeSymbol type) => type.SpecialType == SpecialType.System_Byte;
+
+    /// <summary>It holds bytes or text itself. The length of a list of objects says nothing about the size of those objects.</summary>
+    public static bool HasSizeAsLength(ITypeSymbol? type)
     {
         if (type is null || !IsSystem(type))
             return false;
-        var hasLength = type is IArrayTypeSymbol || ModelTable.Shipped.HasTag(ModelTag.Holds, type.Name, "*");
+        var hasLength = type is IArrayTypeSymbol || IsTagged(type, ModelTag.Holds);
         return hasLength && (HeldIn(type) is not { } element || PlainTypes.IsScalar(element) || IsPlainStruct(element));
     }
 
@@ -26,11 +43,11 @@ internal static class ByteHolders
                     .Any(attribute => attribute.AttributeClass?.ContainingNamespace.Name == nameof(MemTrace))
             );
 
-    /// <summary>The type itself, or the one inside its collections, tasks and tuples. Null if there is none, or several.</summary>
+    /// <summary>The type whose length is a size: the type itself, or the one inside its collections, tasks and tuples. Null if there is none, or several.</summary>
     public static ITypeSymbol? In(ITypeSymbol type) =>
         type switch
         {
-            _ when IsOne(type) => type,
+            _ when HasSizeAsLength(type) => type,
             INamedTypeSymbol { IsTupleType: true } tuple => InTuple(tuple),
             _ when IsSystem(type) && type.TypeKind != TypeKind.Delegate && HeldIn(type) is { } held => In(held),
             _ => null,
@@ -41,10 +58,10 @@ internal static class ByteHolders
     {
         if (!NumericTypes.IsNumeric(method.ReturnType))
             return false;
-        if (IsOne(method.ContainingType))
+        if (HasSizeAsLength(method.ContainingType))
             return method.Parameters.IsEmpty;
         var readsContent = IsSystem(method.ContainingType) && method.Parameters.Length > 1;
-        return !readsContent && method.Parameters.Any(parameter => IsOne(parameter.Type));
+        return !readsContent && method.Parameters.Any(parameter => HasSizeAsLength(parameter.Type));
     }
 
     /// <summary>A string beside other elements may be only their key.</summary>
