@@ -60,7 +60,7 @@ internal static class Descriptors
     public static readonly DiagnosticDescriptor MT1007BorrowKept = Create(
         "MT1007",
         RuleCategory.Reporting,
-        "A borrow leaves its lifetime",
+        "Cached bytes are returned without an attribute, or kept after a release",
         "{0}{1}. {2}.",
         "A view keeps its bytes alive after its copy is released, and callers cannot know that a result without an attribute is cached. The trace then shows less memory than the process uses."
     );
