@@ -10,6 +10,8 @@ public sealed partial class GuideTests
     private const string Failing = "Fail the build";
     private const string Fixing = "Apply the fix";
     private const string Tracking = "Track your own copies";
+    private const string Budgeting = "Use a budget of your own";
+    private const string Doubting = "Fail on doubts too";
 
     [Fact]
     public async Task PackageAlone_FailsTheBuild_AndFixesTheCopies()
@@ -22,21 +24,31 @@ public sealed partial class GuideTests
         var folder = Words(project[1])[0];
         await InProjectAsync(0, project[2]);
 
-        var output = await FailAndFixAsync("Applier.cs", Block(Failing), Block(Fixing), Block(Fixing, 1));
-        Assert.Contains(Block(Failing, 2).Trim(), output);
+        var (errors, changed) = await FailAndFixAsync("Applier.cs", Block(Failing), Block(Fixing));
+        Assert.Contains(Block(Failing, 2).Trim(), errors);
+        Assert.Equal(Diff.Apply(Block(Fixing, 1), Block(Failing)), changed);
 
-        output = await FailAndFixAsync("Download.cs", Block(Tracking), Block(Tracking, 1), Block(Tracking, 2));
-        Assert.Contains("error MT1001", output);
+        (errors, changed) = await FailAndFixAsync("Download.cs", Block(Tracking), Block(Tracking, 1));
+        Assert.Contains("error MT1001", errors);
+        Assert.Equal(Diff.Apply(Block(Tracking, 2), Block(Tracking)), changed);
 
-        async Task<string> FailAndFixAsync(string file, string source, string fix, string diff)
+        (errors, changed) = await FailAndFixAsync("Replicator.cs", Block(Budgeting), Block(Budgeting, 1));
+        Assert.Contains("error MT2001", errors);
+        Assert.Matches(@"finally\s+\{\s+budget\.Refund\(entry\.Length\);", changed);
+        await InProjectAsync(0, Block(Doubting));
+
+        user.Write(Path.Combine(folder, "Replicator.cs"), Block(Budgeting).Replace("entry, token", "entry"));
+        await InProjectAsync(0, Gate);
+        Assert.Contains("error MT2002", await InProjectAsync(1, Block(Doubting)));
+
+        async Task<(string Errors, string Source)> FailAndFixAsync(string file, string source, string fix)
         {
             var path = Path.Combine(folder, file);
             user.Write(path, source);
-            var errors = await InProjectAsync(1, Gate);
+            var output = await InProjectAsync(1, Gate);
             await InProjectAsync(0, fix);
-            Assert.Equal(Diff.Apply(diff, source), File.ReadAllText(path));
             await InProjectAsync(0, Gate);
-            return errors;
+            return (output, File.ReadAllText(path));
         }
 
         async Task<string> InProjectAsync(int exitCode, string command) =>
