@@ -80,27 +80,38 @@ internal sealed class HolderReader(
             ? new(recount, recount.IsIncomplete ? trace.FindIncompleteReason() : null, IsInTotal: trace == root)
             : null;
 
-    [UnconditionalSuppressMessage(
-        "AOT",
-        "IL3050",
-        Justification = "The result has the reason for the missing holders."
-    )]
     private HolderReading? ReadOwn(long roomBytes)
     {
         _own.EnsureTree().MaxReadingRoom = roomBytes;
         long startedAt = Time.GetTimestamp();
-        HolderReading? reading;
-        using (_own.WatchAll(services))
-        {
-            _own.Measure();
-            reading = LastOf(_own);
-        }
-
+        HolderReading? reading = WalkServices();
         _last = reading is null ? null : (reading with { LiveHeap = Pair(reading.LiveHeap) }).OrRowsOf(_last);
         TimeSpan pause = PauseToWorkRatio * Time.GetElapsedTime(startedAt);
         _pause = pause > s_minPause ? pause : s_minPause;
         Volatile.Write(ref _readAt, Time.GetTimestamp());
         return reading;
+    }
+
+    [UnconditionalSuppressMessage(
+        "AOT",
+        "IL3050",
+        Justification = "The result has the reason for the missing holders."
+    )]
+    private HolderReading? WalkServices()
+    {
+        // After a second, the timer would start another reading beside this one, and the two would take all the room.
+        ReadingTimer timer = _own.EnsureTree().EnsureSamplers(_own).Watches.Timer;
+        timer.Suspend();
+        try
+        {
+            using IDisposable roots = _own.WatchAll(services);
+            _own.Measure();
+            return LastOf(_own);
+        }
+        finally
+        {
+            timer.Resume();
+        }
     }
 
     // Each of these readings is the first of its roots. So it takes what the holders have lost since the collection for outside bytes.
