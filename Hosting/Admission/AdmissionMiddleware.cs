@@ -14,6 +14,7 @@ internal sealed class AdmissionMiddleware(
     private const string RetryAfterSeconds = "1";
 
     private readonly UsageTable _usages = new();
+    private readonly DeferredRequests _deferred = new(admission, platform);
 
     public Task InvokeAsync(HttpContext context) =>
         admission.IsKnownToBeFar && !RequestInput.IsWebSocket(context) ? next(context) : Decide(context);
@@ -34,7 +35,7 @@ internal sealed class AdmissionMiddleware(
             return Admit(new PacedContext(context, admission, platform.Time), inputBytes: null);
 
         long? inputBytes = RequestInput.BytesOf(context);
-        return inputBytes is null && admission.Shortage is not null
+        return inputBytes is null && admission.NeedsInputBytes
             ? AdmitAfterBodyAsync(context)
             : Admit(context, inputBytes);
     }
@@ -48,7 +49,21 @@ internal sealed class AdmissionMiddleware(
     private Task Admit(HttpContext context, long? inputBytes)
     {
         EndpointUsage usage = _usages.GetOrAdd(context);
-        if (!admission.TryAdmit(usage, inputBytes, out Loan? loan))
+        AdmissionResult result = admission.Decide(usage, inputBytes, mayWait: true, out Loan? loan);
+        return result == AdmissionResult.Deferred
+            ? AnswerLaterAsync(context, usage, inputBytes!.Value)
+            : Answer(context, usage, result, loan);
+    }
+
+    private async Task AnswerLaterAsync(HttpContext context, EndpointUsage usage, long inputBytes)
+    {
+        (AdmissionResult result, Loan? loan) = await _deferred.WaitAsync(usage, inputBytes).ConfigureAwait(false);
+        await Answer(context, usage, result, loan).ConfigureAwait(false);
+    }
+
+    private Task Answer(HttpContext context, EndpointUsage usage, AdmissionResult result, Loan? loan)
+    {
+        if (result == AdmissionResult.Refused)
             return Refuse(context);
 
         bool isMeasured = loan is not null || (context is not PacedContext && admission.IsNear());

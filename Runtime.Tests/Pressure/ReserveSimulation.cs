@@ -8,11 +8,15 @@ internal sealed class ReserveSimulation
     // The longest suspension, and the turns of the other suspects.
     private const int MaxRefusalMilliseconds = 40_000;
 
+    private const int MaxWaitMilliseconds = 5000;
+    private const int MaxWaitingRequests = 32;
+
     private readonly SimulatedHost _host = new();
     private readonly Random _random;
     private readonly SimulatedEndpoint[] _endpoints;
     private readonly List<SimulatedHost.Request> _admitted = [];
     private readonly List<SimulatedHost.Request> _allocated = [];
+    private readonly Queue<(SimulatedEndpoint Endpoint, long Since)> _waiting = [];
     private readonly Dictionary<SimulatedEndpoint, long> _refusedSince = new(ReferenceEqualityComparer.Instance);
 
     private Shortage? _shortage;
@@ -70,7 +74,10 @@ internal sealed class ReserveSimulation
                 _host.Heap.CollectByItself(isFull: _random.Next(5) == 0);
                 break;
             case < 30:
-                Request(_endpoints[_random.Next(_endpoints.Length)]);
+                Request(_endpoints[_random.Next(_endpoints.Length)], since: _host.Now);
+                break;
+            case < 40 when _waiting.TryDequeue(out (SimulatedEndpoint Endpoint, long Since) waiting):
+                Request(waiting.Endpoint, waiting.Since);
                 break;
             case < 65 when TakeAny(_admitted) is { } request:
                 Allocate(request);
@@ -92,9 +99,16 @@ internal sealed class ReserveSimulation
         return request;
     }
 
-    private void Request(SimulatedEndpoint endpoint)
+    private void Request(SimulatedEndpoint endpoint, long since)
     {
-        SimulatedHost.Request? request = _host.Begin(endpoint);
+        bool mayWait = _host.Now - since < MaxWaitMilliseconds && _waiting.Count < MaxWaitingRequests;
+        (AdmissionResult result, SimulatedHost.Request? request) = _host.Ask(endpoint, mayWait);
+        if (result == AdmissionResult.Deferred)
+        {
+            _waiting.Enqueue((endpoint, since));
+            return;
+        }
+
         if (request is not null)
             _admitted.Add(request);
         if (endpoint.Kind == EndpointKind.Keeps)
@@ -120,7 +134,7 @@ internal sealed class ReserveSimulation
         SimulatedEndpoint endpoint = request.Endpoint;
         if (endpoint.Kind == EndpointKind.Frees)
             _keptBytes = Math.Max(0, _keptBytes - endpoint.StoredBytes);
-        else if (request.Loan is not null)
+        else if (request.Loan is { Bytes: > 0 })
             _keptBytes += endpoint.StoredBytes;
 
         // Nobody knows the size of an endpoint's first request.

@@ -39,6 +39,107 @@ public sealed class ReserveTests
     }
 
     [Fact]
+    public void ConcurrentClients_OfASteadyCatalog_AreNeverRefused()
+    {
+        const int Clients = 16;
+        for (int seed = 0; seed < 20; seed++)
+        {
+            var random = new Random(seed);
+            _host = new();
+            _host.Fill(percent: 91);
+            SimulatedEndpoint work = new(Keeps, 1000 * random.Next(1, 100), StoredBytes: random.Next(1000));
+            var running = new SimulatedHost.Request?[Clients];
+            int served = 0;
+
+            for (int step = 0; step < 10_000; step++, _host.Now += random.Next(2))
+            {
+                ref SimulatedHost.Request? request = ref running[random.Next(Clients)];
+                if (request is null)
+                {
+                    request = _host.Ask(work).Request;
+                    continue;
+                }
+
+                request.Allocate();
+                _host.Heap.Drop(work.StoredBytes);
+                request.End();
+                (request, served) = (null, served + 1);
+            }
+
+            Assert.True(_host.Pressure.Rejections == 0 && served > 2000, $"Seed {seed}: {served} served");
+        }
+    }
+
+    [Fact]
+    public void SlowFullCollection_ThatFindsOnlyOldGarbage_NeedsNoPause()
+    {
+        _host.Fill(percent: 91);
+        _host.Heap.Collected = kind => _host.Now += kind == CollectionKind.Blocking ? 10_000 : 0;
+        _host.Send(_read, 100);
+        int served = 0;
+
+        for (int request = 0; request < 2000; request++)
+        {
+            served += _host.Send(_read with { Kind = Keeps, StoredBytes = 2000 });
+            _host.Heap.Drop(2000);
+        }
+
+        Assert.Equal(2000, served);
+    }
+
+    [Fact]
+    public void TrustedEndpoint_IsServedBesideTheTablesOfAReading_AndAnUnknownOneWaits()
+    {
+        _host.Fill(percent: 90);
+        _host.Send(_read, 100);
+
+        _host.Heap.Keep(3_000_000);
+        (_host.Heap.IsBeingRead, _host.Heap.ReadingBytes) = (true, 3_000_000);
+
+        Assert.Equal(1000, _host.Send(_read, 1000));
+        Assert.Equal(AdmissionResult.Deferred, _host.Ask(new(OnlyAllocates, 100)).Result);
+    }
+
+    [Theory]
+    [InlineData(91, 5_000_000L)]
+    [InlineData(91, null)]
+    [InlineData(95, 0L)]
+    public void RequestThatNoWaitWouldHelp_IsRefusedAtOnce(int percent, long? inputBytes)
+    {
+        _host.Fill(percent);
+
+        Assert.Equal(AdmissionResult.Refused, _host.Ask(_read, mayWait: true, inputBytes).Result);
+    }
+
+    [Theory]
+    [InlineData(85, 0, 1)]
+    [InlineData(85, 5000, 16)]
+    [InlineData(50, 0, 16)]
+    public void BurstOfLargeRequests_TakesTurns_JustAfterAShortage(int percent, int pause, int admitted)
+    {
+        SimulatedEndpoint large = new(OnlyAllocates, 4_000_000);
+        _host.Fill(percent: 91);
+        _host.Send(_read, 2);
+        _host.Heap.Drop(LimitBytes * (91 - percent) / 100);
+        _host.Fill(percent);
+        _host.Now += pause;
+
+        // The second burst finds the endpoint known.
+        for (int burst = 0; burst < 2; burst++)
+        {
+            SimulatedHost.Request[] running =
+            [
+                .. Enumerable.Range(0, 16).Select(_ => _host.Ask(large).Request).OfType<SimulatedHost.Request>(),
+            ];
+            Assert.Equal((admitted, 10), (running.Length, _host.Send(_read, 10)));
+            Assert.NotNull(_host.Begin(new(OnlyAllocates, 100)));
+            Array.ForEach(running, request => request.End());
+        }
+
+        Assert.Equal(0, _host.Pressure.Rejections);
+    }
+
+    [Fact]
     public void FullQueue_RefusesItsProducer_AndServesItsConsumer()
     {
         SimulatedEndpoint produce = new(Keeps, 1000, StoredBytes: 60_000);

@@ -25,15 +25,25 @@ internal sealed class SimulatedHost
         Pressure.Check();
     }
 
-    /// <summary>Returns what ends the request, or null if it is refused.</summary>
-    public Request? Begin(SimulatedEndpoint endpoint, long? inputBytes = 0)
+    /// <summary>Returns what ends the request, or null if it is refused. It does not wait.</summary>
+    public Request? Begin(SimulatedEndpoint endpoint, long? inputBytes = 0) =>
+        Ask(endpoint, mayWait: false, inputBytes).Request;
+
+    /// <returns>The decision, and what ends the request if it is admitted.</returns>
+    public (AdmissionResult Result, Request? Request) Ask(
+        SimulatedEndpoint endpoint,
+        bool mayWait = true,
+        long? inputBytes = 0
+    )
     {
         Admission admission = Pressure.Admission;
         Loan? loan = null;
-        if (!admission.IsKnownToBeFar && !admission.TryAdmit(endpoint.Usage, inputBytes, out loan))
-            return null;
-
-        return new(this, endpoint, loan, IsMeasured: loan is not null || admission.IsNear());
+        AdmissionResult result = admission.IsKnownToBeFar
+            ? AdmissionResult.Admitted
+            : admission.Decide(endpoint.Usage, inputBytes, mayWait, out loan);
+        return result == AdmissionResult.Admitted
+            ? (result, new(this, endpoint, loan, IsMeasured: loan is not null || admission.IsNear()))
+            : (result, null);
     }
 
     /// <summary>Sends requests one after another, 10 ms apart.</summary>

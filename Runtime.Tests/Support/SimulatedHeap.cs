@@ -28,6 +28,8 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 
     public bool IsBeingRead { get; set; }
 
+    public long ReadingBytes { get; set; }
+
     public long DescriptionBytes { get; set; }
 
     /// <summary>The free space between objects.</summary>
@@ -56,6 +58,9 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 
     /// <summary>Called when <see cref="CommittedBytes"/> has changed.</summary>
     public Action? Committed { get; set; }
+
+    /// <summary>Called during each collection that MemTrace starts.</summary>
+    public Action<CollectionKind>? Collected { get; set; }
 
     /// <summary>What <see cref="Read"/> throws, if anything.</summary>
     public Exception? ReadFailure { get; set; }
@@ -88,6 +93,7 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     public void Collect(CollectionKind kind)
     {
         Requested.Add(kind);
+        Collected?.Invoke(kind);
         if (Sweeps && kind == CollectionKind.Blocking)
             GapBytes += _oldGarbage;
         CollectByItself(isFull: kind > CollectionKind.Generation1);

@@ -16,17 +16,24 @@ namespace MemTrace;
 /// </remarks>
 internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches caches)
 {
+    private const int RecentMilliseconds = 5000;
+
     private readonly BoundedLock _lock = new(collector.Clock);
 
     // The sum of all sizes that were admitted. It may wrap around.
     private long _declaredBytes;
 
     private Shortage? _shortage;
+    private volatile EndedShortage? _ended;
 
     public PlainCacheRelief? PlainCaches { get; set; }
 
     /// <summary>Null while the heap and the container have room.</summary>
     public Shortage? Shortage => Volatile.Read(ref _shortage);
+
+    /// <summary>The last one, for a few seconds after its end. The requests that it has refused come back in that time.</summary>
+    public Shortage? RecentShortage =>
+        _ended is { } ended && collector.Clock() - ended.At < RecentMilliseconds ? ended.Shortage : null;
 
     public Spending Spent => new(collector.Heap.AllocatedBytes, Volatile.Read(ref _declaredBytes));
 
@@ -122,10 +129,16 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
 
     private void NoteShortage()
     {
-        if (!Array.Exists(limits, static limit => limit.IsShort))
-            Volatile.Write(ref _shortage, null);
-        else if (Shortage is null)
+        bool isShort = Array.Exists(limits, static limit => limit.IsShort);
+        if (isShort && Shortage is null)
+        {
             Interlocked.CompareExchange(ref _shortage, new Shortage(limits, collector), null);
+        }
+        else if (!isShort && Shortage is { } shortage)
+        {
+            _ended = new EndedShortage(shortage, collector.Clock());
+            Volatile.Write(ref _shortage, null);
+        }
     }
 
     private Usage Relieve(Limit limit, Usage usage, Demand demand)
@@ -197,4 +210,6 @@ internal sealed class Room(Limit[] limits, Collector collector, RegisteredCaches
 
         return limit.Read();
     }
+
+    private sealed record EndedShortage(Shortage Shortage, long At);
 }

@@ -6,17 +6,22 @@ namespace MemTrace;
 /// stack and the values of its fields do, and no walk can see whether the program still has those. But such objects survive
 /// collections beside their replacements. So all growth of the surviving heap is charged, up to what the walk can hold.
 /// </remarks>
-internal sealed class ReadingBudget
+internal sealed class ReadingBudget : IDisposable
 {
     private const long FixedBytes = 16_000_000;
     private const int ShareOfHeap = 10;
     private const int ShareOfHeapForMarks = 50;
+
+    private static long s_scratchBytes;
 
     private readonly long _liveBytes;
     private readonly long _lastReadBytes;
     private readonly long _halfOfRoom;
     private readonly long _allocatedAtStart = GC.GetAllocatedBytesForCurrentThread();
     private long _excusedBytes;
+
+    // Its part of the sum for all readings.
+    private long _scratchBytes;
 
     // What the heap would have without any growth, and what the last collection has left beyond that.
     private long _baseBytes;
@@ -34,6 +39,9 @@ internal sealed class ReadingBudget
         // Only a full collection tells the live bytes. The heap does not grow to four times those without another.
         _liveBytes = Math.Clamp(FullCollections.SurvivingBytes, HeapUsage.LeftBy(last) / 4, HeapUsage.LeftBy(last));
     }
+
+    /// <summary>What the readings that have not ended have allocated for their tables. Any thread may read it.</summary>
+    public static long ScratchBytesOfAll => Volatile.Read(ref s_scratchBytes);
 
     /// <summary>How many objects may be marked by identity.</summary>
     public int MaxByIdentity =>
@@ -56,6 +64,7 @@ internal sealed class ReadingBudget
 
         long allocated = GC.GetAllocatedBytesForCurrentThread() - _allocatedAtStart;
         long scratch = allocated - _excusedBytes;
+        PublishScratch(scratch);
         long kept = Math.Clamp(_growthBytes - allocated, 0, Math.Max(_lastReadBytes, seenBytes));
         if (scratch + kept > _halfOfRoom)
             return "The reading gave up, because it needed more than half of the memory that is left.";
@@ -65,6 +74,14 @@ internal sealed class ReadingBudget
         return kept > scratch
             ? "The reading gave up, because the heap grew too fast. It might have kept dropped objects alive."
             : "The reading gave up, because it needed more than a tenth of the live heap.";
+    }
+
+    public void Dispose() => PublishScratch(0);
+
+    private void PublishScratch(long bytes)
+    {
+        Interlocked.Add(ref s_scratchBytes, bytes - _scratchBytes);
+        _scratchBytes = bytes;
     }
 
     private void NoteCollection()

@@ -21,4 +21,10 @@ internal sealed class Account(long capacityBytes)
 
     /// <summary>Whether a collection could make <see cref="Covers"/> true.</summary>
     public bool MayCover(long bytes) => bytes <= LeftBytes / 2 - LentBytes;
+
+    /// <summary>Whether it could once the running requests have ended.</summary>
+    public bool MayCoverAlone(long bytes) => bytes <= LeftBytes / 2;
+
+    /// <summary>A collection has shown that its requests have kept no more than this.</summary>
+    public void LimitUnsettled(long bytes) => UnsettledBytes = Math.Min(UnsettledBytes, bytes);
 }

@@ -29,6 +29,9 @@ internal sealed class Admission(Room room, Limit[] limits, Collector collector)
     /// <inheritdoc cref="Room.Shortage"/>
     public Shortage? Shortage => room.Shortage;
 
+    /// <summary>Whether a decision can depend on the size of a body.</summary>
+    public bool NeedsInputBytes => (room.Shortage ?? room.RecentShortage) is not null;
+
     public bool HasKnownRoom => room.HasKnownRoom(room.Spent);
 
     /// <summary>Whether every limit is known to have room, and none is <see cref="IsNear"/>. It is cheap, and allocates nothing.</summary>
@@ -82,29 +85,49 @@ internal sealed class Admission(Room room, Limit[] limits, Collector collector)
         return false;
     }
 
-    /// <summary>Admits a request of a host.</summary>
+    /// <summary>Decides on a request of a host.</summary>
     /// <param name="endpoint">What it calls.</param>
     /// <param name="inputBytes">The size of its body, or null if its input has no bound.</param>
+    /// <param name="mayWait">Whether it may be deferred.</param>
     /// <param name="loan">Null unless the reserve has admitted it. Return it when the request has ended.</param>
-    public bool TryAdmit(EndpointUsage endpoint, long? inputBytes, out Loan? loan)
+    public AdmissionResult Decide(EndpointUsage endpoint, long? inputBytes, bool mayWait, out Loan? loan)
     {
         // To ask for room starts full collections, which would find nothing new for these requests.
         loan = room.Shortage?.Reserve.IsTrusted(endpoint) == true ? TryLend(endpoint, inputBytes) : null;
         if (loan is null && room.Admit(bytes: 0) is { } limit && (loan = TryLend(endpoint, inputBytes)) is null)
         {
+            if (mayWait && MayAdmitSoon(endpoint, inputBytes))
+                return AdmissionResult.Deferred;
+
             NoteRefusal(limit, bytes: 0);
             room.Shortage?.CountRefused();
-            return false;
+            return AdmissionResult.Refused;
+        }
+
+        // There is room, so one that may not wait for its turn is admitted without it.
+        if (loan is null && inputBytes is not null && FindTurnKeeper(endpoint) is { } reserve)
+        {
+            loan = reserve.TryGiveTurn(endpoint);
+            if (loan is null && mayWait)
+                return AdmissionResult.Deferred;
         }
 
         room.Shortage?.CountServed();
-        return true;
+        return AdmissionResult.Admitted;
     }
 
+    // A shortage ends with little room. A burst of large requests would all be admitted before the first has allocated.
+    private Reserve? FindTurnKeeper(EndpointUsage endpoint) =>
+        room.RecentShortage?.Reserve is { } reserve && reserve.MayBeLarge(endpoint) && IsNear() ? reserve : null;
+
     private Loan? TryLend(EndpointUsage endpoint, long? inputBytes) =>
-        inputBytes is { } bytes && collector.MayCollect && room.HasRoomBesideShortage()
-            ? room.Shortage?.Reserve.TryLend(endpoint, bytes)
-            : null;
+        inputBytes is { } bytes && MayUseReserve() ? room.Shortage?.Reserve.TryLend(endpoint, bytes) : null;
+
+    // Another thread may have ended the shortage meanwhile.
+    private bool MayAdmitSoon(EndpointUsage endpoint, long? inputBytes) =>
+        inputBytes is { } bytes && MayUseReserve() && room.Shortage?.Reserve.MayLendSoon(endpoint, bytes) != false;
+
+    private bool MayUseReserve() => collector.MayCollect && room.HasRoomBesideShortage();
 
     private void NoteRefusal(Limit limit, long bytes)
     {

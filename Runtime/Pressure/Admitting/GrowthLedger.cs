@@ -124,6 +124,6 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
     private void LimitUnsettled(long bytes)
     {
         foreach (Account account in (ReadOnlySpan<Account>)[First, Trial, Trusted])
-            account.UnsettledBytes = Math.Min(account.UnsettledBytes, bytes);
+            account.LimitUnsettled(bytes);
     }
 }

@@ -9,23 +9,26 @@ namespace MemTrace;
 /// A collection then shows whether those bytes were garbage. If not, the account pays for them, and a spent account lends nothing.
 /// </para>
 /// <para>
-/// So what it admits keeps at most a sixteenth of the limit, beside the last requests that were larger than expected.
+/// A request that lacks only its turn or such a collection can wait for it.
+/// </para>
+/// <para>
+/// What it admits keeps at most a sixteenth of the limit, beside the last requests that were larger than expected.
 /// It lends nothing beyond the stop line of a limit, which also bounds memory that no collection shows.
 /// </para>
 /// </remarks>
 internal sealed class Reserve(Limit[] limits, Collector collector)
 {
+    /// <summary>A server's buffers and state for one more request, at least.</summary>
+    public const long MinConcurrentBytes = 16_384;
+
     // The stop line is so far on the way from the ceiling to the limit. In 128 MiB, that leaves the collector 12 MB.
     private const double StopShare = 0.4;
-
-    // A server's buffers and state for one more request, at least.
-    private const long MinConcurrentBytes = 16_384;
 
     // First requests come one at a time, unless one takes long. Then the account covers only a few.
     private const int FirstRequestMilliseconds = 1000;
     private const int AccountToFirstRequestRatio = 8;
 
-    // Each kind of its full collections takes at most a fifth of the time.
+    // Full collections that find growth take at most a fifth of the time, and so do those that return free memory.
     private const int PauseToWorkRatio = 4;
 
     private readonly Lock _lock = new();
@@ -67,6 +70,44 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         }
     }
 
+    public bool MayBeLarge(EndpointUsage endpoint) =>
+        !endpoint.IsKnown || endpoint.ExpectedBytes > _ledger.First.CapacityBytes;
+
+    /// <summary>After the shortage, lets requests run one at a time, as first requests do. They need no bytes from it.</summary>
+    /// <returns>Null if it is another request's turn.</returns>
+    public Loan? TryGiveTurn(EndpointUsage endpoint)
+    {
+        try
+        {
+            lock (_lock)
+            {
+                return MayRiskFirstRequest(collector.Clock())
+                    ? TryBegin(
+                        new(this, _borrowers.GetOrCreateValue(endpoint), _ledger.First, Bytes: 0, UnexplainedBytes: 0)
+                    )
+                    : null;
+            }
+        }
+        catch (OutOfMemoryException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether a request without a loan may get one after the running requests, a reading or a collection.</summary>
+    public bool MayLendSoon(EndpointUsage endpoint, long inputBytes)
+    {
+        try
+        {
+            lock (_lock)
+                return MayLendSoon(_borrowers.GetOrCreateValue(endpoint), endpoint, inputBytes);
+        }
+        catch (OutOfMemoryException)
+        {
+            return false;
+        }
+    }
+
     public void TakeBack(Loan loan, RequestCost cost)
     {
         using (_lock.EnterUninterrupted())
@@ -99,21 +140,39 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
             loan = Offer(borrower, endpoint, inputBytes) is { } second && IsCovered(second) ? second : null;
         }
 
-        if (loan is null || (loan.Account == _ledger.First && !TryMakeRoomToCommit()))
+        return loan is null ? null : TryBegin(loan);
+    }
+
+    private Loan? TryBegin(Loan loan)
+    {
+        if (loan.Account == _ledger.First && !TryMakeRoomToCommit())
             return null;
 
-        borrower.RunningRequests++;
+        loan.Borrower.RunningRequests++;
         loan.Account.LentBytes += loan.Bytes;
         if (loan.Account == _ledger.First)
             _nextFirstRequestAt = collector.Clock() + FirstRequestMilliseconds;
         return loan;
     }
 
+    private bool MayLendSoon(Borrower borrower, EndpointUsage endpoint, long inputBytes)
+    {
+        (Account account, long bytes) = ChooseAccount(borrower, endpoint);
+        bytes = Math.Max(bytes, inputBytes);
+        bool mayBorrow = collector.Clock() >= borrower.ResumesAt && account.MayCoverAlone(bytes);
+        bool awaitsFullCollection = _unpaidBytes > 0;
+        return mayBorrow && (awaitsFullCollection || HasRoomWithoutGarbage(bytes));
+    }
+
+    private bool HasRoomWithoutGarbage(long bytes) =>
+        _ledger.Unexplained.LeftBytes > 0 && IsBelowStopLines(bytes, static usage => usage.KeptBytes);
+
     // Null if no collection could get the request admitted.
     private Loan? Offer(Borrower borrower, EndpointUsage endpoint, long inputBytes)
     {
         (Account account, long bytes) = ChooseAccount(borrower, endpoint);
-        bytes = Math.Max(bytes, inputBytes);
+        long concurrent = borrower.RunningRequests == 0 ? 0 : Math.Max(endpoint.PeakBytes, MinConcurrentBytes);
+        bytes = Math.Max(Math.Max(bytes, concurrent), inputBytes);
         long now = collector.Clock();
         bool hasItsTurn =
             now >= borrower.ResumesAt
@@ -148,11 +207,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
             borrower.Requests == 1 && borrower.Payer == _ledger.First && !_ledger.Trial.MayCover(expected);
         if (!endpoint.IsKnown || needsSecondTry)
             return (_ledger.First, _ledger.First.CapacityBytes / AccountToFirstRequestRatio);
-        if (!borrower.IsTrusted)
-            return (_ledger.Trial, expected);
-
-        long concurrent = borrower.RunningRequests == 0 ? 0 : Math.Max(endpoint.PeakBytes, MinConcurrentBytes);
-        return (_ledger.Trusted, Math.Max(expected, concurrent));
+        return (borrower.IsTrusted ? _ledger.Trusted : _ledger.Trial, expected);
     }
 
     private bool IsCollectionDue(Borrower borrower) =>
@@ -162,15 +217,16 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
     {
         // The tables of a reading are no growth. They are judged when it has ended.
         long unpaid = _heap.IsBeingRead ? 0 : _unpaidBytes;
-        return _ledger.Covers(loan) && unpaid < _ledger.Unexplained.LeftBytes && IsBelowStopLines(loan);
+        return _ledger.Covers(loan)
+            && unpaid < _ledger.Unexplained.LeftBytes
+            && IsBelowStopLines(loan.Bytes + _ledger.LentBytes, static usage => usage.UsedBytes);
     }
 
-    private bool IsBelowStopLines(Loan loan)
+    private bool IsBelowStopLines(long bytes, Func<Usage, long> takenBytes)
     {
-        long bytes = loan.Bytes + _ledger.LentBytes;
         foreach (Limit limit in limits)
         {
-            if (limit.IsShort && limit.Read() is var usage && bytes > StopLineOf(usage) - usage.UsedBytes)
+            if (limit.IsShort && limit.Read() is var usage && bytes > StopLineOf(usage) - takenBytes(usage))
                 return false;
         }
 
@@ -193,7 +249,8 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
 
     private void CollectFully()
     {
-        bool isOpen = _unpaidBytes > 0 || _ledger.Unexplained.LeftBytes <= 0;
+        bool hadGrowth = _unpaidBytes > 0;
+        bool isOpen = hadGrowth || _ledger.Unexplained.LeftBytes <= 0;
         if (!isOpen || _heap.IsBeingRead || !TryCollectPaced(CollectionKind.Blocking, ref _nextFullCollectionAt))
             return;
 
@@ -202,6 +259,11 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         {
             _ledger.Charge(ReadLiveBytes(_heap), collector.Clock());
             _unpaidBytes = 0;
+        }
+        else if (hadGrowth)
+        {
+            // That was old garbage. The next collection needs as much again, so allocation paces it.
+            _nextFullCollectionAt = long.MinValue;
         }
     }
 
@@ -224,5 +286,8 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         (_collection, _allocatedBytes) = (_heap.Collections, _heap.AllocatedBytes);
         long live = ReadLiveBytes(_heap);
         _unpaidBytes = _ledger.TryClear(live) ? 0 : _ledger.UnpaidBytes(live);
+
+        // A reading can take long. Only trusted endpoints go on meanwhile, because its bytes are an estimate that could hide a leak.
+        _ledger.Trusted.LimitUnsettled(Math.Max(0, _unpaidBytes - _heap.ReadingBytes));
     }
 }

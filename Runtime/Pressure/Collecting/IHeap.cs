@@ -27,6 +27,9 @@ internal interface IHeap
     /// <summary>Whether a reading of holders runs. Its tables are alive until it ends.</summary>
     bool IsBeingRead { get; }
 
+    /// <summary>What the running readings have allocated for those tables.</summary>
+    long ReadingBytes { get; }
+
     /// <summary>About how much the readings have kept to describe types.</summary>
     long DescriptionBytes { get; }
 

@@ -30,6 +30,8 @@ internal sealed class ManagedHeap : IHeap
 
     public bool IsBeingRead => WatchSampler.IsAnyReading;
 
+    public long ReadingBytes => ReadingBudget.ScratchBytesOfAll;
+
     public long DescriptionBytes => TypeFacts.Count * BytesPerDescription;
 
     public HeapFigures Read()
