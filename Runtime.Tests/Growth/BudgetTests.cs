@@ -1,11 +1,11 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Growth;
 
 /// <summary>How often the work runs without a number of runs.</summary>
-public sealed class BudgetTests : MeasuringTest
+public sealed class BudgetTests : WatchTest
 {
     private readonly Broker _broker = new();
 

@@ -1,11 +1,11 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 using static MemTrace.Tests.Support.CacheScenario;
 
 namespace MemTrace.Tests.Growth;
 
-public sealed class DriftTests : MeasuringTest
+public sealed class DriftTests : WatchTest
 {
     private readonly Broker _broker = new();
 

@@ -1,5 +1,5 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -7,7 +7,7 @@ namespace MemTrace.Tests.Growth;
 
 /// <summary>The ways in which the work of a test without roots can lead to its program.</summary>
 [OwnProcess]
-public sealed class FixtureTests : MeasuringTest
+public sealed class FixtureTests : WatchTest
 {
     [Fact]
     public void FixtureThatImplementsAnInterfaceOfTheTestFramework_IsNoDouble()

@@ -4,16 +4,16 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Threading.Channels;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Recounting;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Shop;
 
 namespace MemTrace.Tests.Growth;
 
-public sealed class HolderGrowthTests : MeasuringTest
+public sealed class HolderGrowthTests : WatchTest
 {
     private static readonly Dictionary<string, Func<(object, Action<int>)>> s_collections = new()
     {

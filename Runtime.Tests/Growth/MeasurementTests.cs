@@ -1,10 +1,10 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 using Shop;
 
 namespace MemTrace.Tests.Growth;
 
-public sealed class MeasurementTests : MeasuringTest
+public sealed class MeasurementTests : WatchTest
 {
     private readonly Broker _broker = new();
 

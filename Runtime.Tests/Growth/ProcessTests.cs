@@ -1,16 +1,16 @@
 using System.Reflection;
 using System.Reflection.Emit;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Recounting;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 using Microsoft.EntityFrameworkCore;
 
 namespace MemTrace.Tests.Growth;
 
 /// <summary>What a growth test finds without a root.</summary>
 [OwnProcess]
-public sealed class ProcessTests : MeasuringTest
+public sealed class ProcessTests : WatchTest
 {
     private readonly Broker _broker = new();
     private readonly List<byte[]> _recorded = [];

@@ -1,6 +1,6 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Recounting;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Growth;
 

@@ -1,13 +1,13 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Threading.Channels;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
 /// <summary>The writer runs inside the walk, so its pace does not depend on the machine.</summary>
 /// <remarks>The walk knows these queues by internal names. This fails if one changes.</remarks>
-public sealed class BusyQueueTests : MeasuringTest
+public sealed class BusyQueueTests : WatchTest
 {
     private const int Messages = 3000;
 

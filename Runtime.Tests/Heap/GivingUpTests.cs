@@ -1,10 +1,10 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
 /// <summary>A reading gives up before it costs much memory, and a recount never does.</summary>
-public sealed class GivingUpTests : MeasuringTest
+public sealed class GivingUpTests : WatchTest
 {
     private const int PageBytes = 20_000;
 

@@ -1,9 +1,9 @@
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 using static MemTrace.Tests.Heap.AddressMarksTests;
 
 namespace MemTrace.Tests.Heap;
 
-public sealed class LargeHeapTests : MeasuringTest
+public sealed class LargeHeapTests : WatchTest
 {
     [Theory, LongTest, OwnProcess]
     [InlineData(WatchKind.Cache, 24 + 32 * 1_100_000)]

@@ -2,12 +2,12 @@ using System.Net.WebSockets;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using MemTrace.Tests.Graphs;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
-public sealed class PausedMethodTests : MeasuringTest
+public sealed class PausedMethodTests : WatchTest
 {
     private static readonly Dictionary<string, Func<MethodTables, MethodTables?>> s_otherFormats = new()
     {

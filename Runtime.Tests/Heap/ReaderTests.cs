@@ -3,13 +3,13 @@ using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
 /// <summary>Every walk finds each reference of an object once, reads nothing else, and leaves the program as it is.</summary>
-public sealed class ReaderTests : MeasuringTest
+public sealed class ReaderTests : WatchTest
 {
     private const int Size = 1 << 20;
 

@@ -1,11 +1,11 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
 /// <summary>A reading of a service provider has the program's static fields. <c>Older/</c> runs the same survey on .NET 8 and 10.</summary>
-public sealed class StaticFieldTests : MeasuringTest
+public sealed class StaticFieldTests : WatchTest
 {
     [Fact]
     public async Task Reading_HasThoseInUse_RunsNoConstructor_AndLoadsNoAssembly() =>

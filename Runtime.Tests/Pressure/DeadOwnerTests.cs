@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
 using MemTrace.Tests.Eviction;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Pressure;
 
 /// <summary>Measured bytes under a limit of 100 blocks. The tests count the process's full collections.</summary>
 [OwnProcess]
-public sealed class DeadOwnerTests : MeasuringTest
+public sealed class DeadOwnerTests : WatchTest
 {
     private readonly List<byte[][]> _owners = [];
 

@@ -1,6 +1,6 @@
 using System.Text;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Pressure;
 

@@ -1,10 +1,10 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Pressure;
 
 /// <summary>A limit of 100 blocks on watched bytes holds between readings. The heap is simulated.</summary>
-public sealed class WatchedLimitTests : MeasuringTest
+public sealed class WatchedLimitTests : WatchTest
 {
     private const long Limit = 100 * BlockBytes;
 

@@ -1,10 +1,10 @@
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 using Shop;
 using static MemTrace.Tests.Support.CacheScenario;
 
 namespace MemTrace.Tests.Recounting;
 
-public sealed class AssertionTests : MeasuringTest
+public sealed class AssertionTests : WatchTest
 {
     private const int Size = 100_000;
 

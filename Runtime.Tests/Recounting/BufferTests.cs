@@ -2,14 +2,14 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Xml;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>Piles of small arrays are buffers, and the fixed arrays of .NET's sockets and streams are not.</summary>
-public sealed class BufferTests : MeasuringTest
+public sealed class BufferTests : WatchTest
 {
     private const int Size = 50_000;
 

@@ -1,12 +1,12 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 using Shop;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>A count covers only its own bytes. Each rule that leaves bytes out has a fault beside it, which still throws.</summary>
-public sealed class CoverTests : MeasuringTest
+public sealed class CoverTests : WatchTest
 {
     private const int Size = 100_000;
 

@@ -1,12 +1,12 @@
 using System.Collections;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 using NSubstitute;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>What only test doubles keep has no buffers. The program's holders beside and behind them still do.</summary>
-public sealed class DoubleTests : MeasuringTest
+public sealed class DoubleTests : WatchTest
 {
     private const int Size = 100_000;
 

@@ -1,13 +1,13 @@
 using System.Globalization;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 using Shop;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>Counts on a node that is named for a field, and gauges without a valid figure.</summary>
-public sealed class FieldGaugeTests : MeasuringTest
+public sealed class FieldGaugeTests : WatchTest
 {
     private const int Size = 100_000;
 

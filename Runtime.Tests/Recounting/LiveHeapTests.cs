@@ -1,10 +1,10 @@
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>What is outside the roots comes from one collection and the readings around it.</summary>
 [OwnProcess]
-public sealed class LiveHeapTests : MeasuringTest
+public sealed class LiveHeapTests : WatchTest
 {
     private const int Size = 50_000_000;
 

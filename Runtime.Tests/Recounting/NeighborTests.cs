@@ -2,12 +2,12 @@ using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Diagnostics.Tracing;
 using System.Net.Sockets;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>.NET links some objects of a process with each other. A recount must not reach another test's program that way.</summary>
-public sealed class NeighborTests : MeasuringTest
+public sealed class NeighborTests : WatchTest
 {
     private const int Size = 1 << 20;
     private const int Slack = 20_000;

@@ -6,13 +6,13 @@ using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using MemTrace.Tests.Graphs;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 using Shop;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>What the walk of a recount passes through, where it stops, and what it takes for a buffer.</summary>
-public sealed class ReachTests : MeasuringTest
+public sealed class ReachTests : WatchTest
 {
     private const int Size = 1 << 20;
     private const int Slack = 20_000;

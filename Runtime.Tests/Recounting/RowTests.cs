@@ -1,12 +1,12 @@
 using System.Threading.Channels;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 using Shop;
 using static MemTrace.Tests.Support.CacheScenario;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>Which row gets an object, and what that row is called.</summary>
-public sealed class RowTests : MeasuringTest
+public sealed class RowTests : WatchTest
 {
     private const int Size = 1 << 20;
 

@@ -1,5 +1,5 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Recounting;
 

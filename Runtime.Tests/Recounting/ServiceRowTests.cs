@@ -1,5 +1,5 @@
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
+using MemTrace.Tests.Watches;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -7,7 +7,7 @@ using Microsoft.Extensions.Options;
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>The rows of the framework's services, in a container without a host.</summary>
-public sealed class ServiceRowTests : MeasuringTest
+public sealed class ServiceRowTests : WatchTest
 {
     private const int Size = 2_000_000;
 

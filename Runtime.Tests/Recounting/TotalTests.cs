@@ -1,12 +1,12 @@
 using System.Globalization;
-using MemTrace.Tests.Measuring;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
+using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Recounting;
 
 /// <summary>With <see cref="MemoryTrace.WatchAll"/>, the total has each byte once, wherever the program keeps it.</summary>
-public sealed class TotalTests : MeasuringTest
+public sealed class TotalTests : WatchTest
 {
     private const int Size = 1 << 20;
 

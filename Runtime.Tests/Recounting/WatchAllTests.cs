@@ -1,11 +1,11 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
-using MemTrace.Tests.Measuring;
+using MemTrace.Tests.Watches;
 using Shop;
 
 namespace MemTrace.Tests.Recounting;
 
-public sealed class WatchAllTests : MeasuringTest
+public sealed class WatchAllTests : WatchTest
 {
     private const int Size = 1 << 20;
 

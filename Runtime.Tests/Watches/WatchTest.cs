@@ -1,12 +1,12 @@
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>Gives each test a tree that is read only on request. The test itself is an owner that stays alive.</summary>
-public abstract class MeasuringTest : IDisposable
+public abstract class WatchTest : IDisposable
 {
     /// <summary>The heap bytes of a <see cref="Block"/>.</summary>
     protected const int BlockBytes = 1024;
 
-    protected MeasuringTest() => Root = Timers.NewRoot();
+    protected WatchTest() => Root = Timers.NewRoot();
 
     protected MemoryTrace Root { get; }
 

@@ -3,11 +3,11 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>Compares watched bytes with what the garbage collector frees.</summary>
 [OwnProcess]
-public sealed class RealHeapTests : MeasuringTest
+public sealed class RealHeapTests : WatchTest
 {
     // Enough that what the test itself allocates meanwhile does not matter.
     private const int Elements = 20_000;

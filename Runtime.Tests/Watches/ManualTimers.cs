@@ -1,6 +1,6 @@
 using MemTrace.Tests.Support;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>A clock, timers and a heap that only the test moves.</summary>
 internal sealed class ManualTimers : TimeProvider

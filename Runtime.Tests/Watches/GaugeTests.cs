@@ -1,8 +1,8 @@
 using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
-public sealed class GaugeTests : MeasuringTest
+public sealed class GaugeTests : WatchTest
 {
     private long _bytes = 100;
 

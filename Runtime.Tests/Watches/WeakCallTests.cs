@@ -2,9 +2,9 @@ using System.Runtime.CompilerServices;
 using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
-public sealed class WeakCallTests : MeasuringTest
+public sealed class WeakCallTests : WatchTest
 {
     private static readonly Dictionary<string, Func<Owner, Func<Owner, long>>> s_capturing = new()
     {

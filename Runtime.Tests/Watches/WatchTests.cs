@@ -1,9 +1,9 @@
 using System.ComponentModel.Design;
 using System.Runtime.CompilerServices;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
-public sealed class WatchTests : MeasuringTest
+public sealed class WatchTests : WatchTest
 {
     private const int PairBytes = 40;
 

@@ -1,7 +1,7 @@
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>What a walk does at the owners of watched fields.</summary>
-public sealed class OwnerTests : MeasuringTest
+public sealed class OwnerTests : WatchTest
 {
     private const int PairBytes = 40;
     private const int JobBytes = 32;

@@ -4,12 +4,12 @@ using MemTrace.Tests.Proofs;
 using MemTrace.Tests.Subject;
 using static MemTrace.Tests.Tracing.MemoryTraceMetricsTests;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>The only tests of this process that may use the default trace. Each leaves it empty.</summary>
 [Collection(AloneCollection.Name)]
 public sealed class DefaultTraceTests(DefaultTraceTests.FirstUse firstUse)
-    : MeasuringTest,
+    : WatchTest,
         IClassFixture<DefaultTraceTests.FirstUse>
 {
     private const int Size = 1 << 20;

@@ -1,10 +1,10 @@
 using MemTrace.Tests.Growth;
 using MemTrace.Tests.Subject;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 /// <summary>The gauge of a field, beside a watch that has the same buffers.</summary>
-public sealed class GaugeOverlapTests : MeasuringTest
+public sealed class GaugeOverlapTests : WatchTest
 {
     private const int Size = 1 << 20;
     private const string Field = "Broker.InFlight";

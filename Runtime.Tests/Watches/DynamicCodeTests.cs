@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using MemTrace.Tests.Support;
 
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
 public sealed class DynamicCodeTests
 {

@@ -1,6 +1,6 @@
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
-public sealed class ReadingTimerTests : MeasuringTest
+public sealed class ReadingTimerTests : WatchTest
 {
     private int _walks;
 

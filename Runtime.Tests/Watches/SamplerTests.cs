@@ -1,6 +1,6 @@
-namespace MemTrace.Tests.Measuring;
+namespace MemTrace.Tests.Watches;
 
-public sealed class SamplerTests : MeasuringTest
+public sealed class SamplerTests : WatchTest
 {
     [Fact]
     public void Timer_RunsOnlyWhileThereAreRegistrations()
