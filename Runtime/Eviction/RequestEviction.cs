@@ -15,7 +15,7 @@ internal sealed class RequestEviction(Quota[] route, long bytes, ReservationRequ
         if (quota.OldestRequest is not { } request)
             return;
 
-        Quota[] route = request.Reservation.Claims.Node.Own.Quotas;
+        Quota[] route = request.Reservation.Holdings.Node.Own.Quotas;
         int reached = Array.IndexOf(route, quota) + 1;
         if (!HasWaiters(route.AsSpan(reached)))
             new RequestEviction(route, request.Bytes, request).TryMakeRoom();

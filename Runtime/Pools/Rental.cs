@@ -12,7 +12,7 @@ internal sealed class Rental(bool isExempt)
     /// <summary>Lets a set of rentals be searched for a buffer.</summary>
     public static IEqualityComparer<object> ByBuffer { get; } = new BufferComparer();
 
-    public Claim Claim { get; } = new(MemoryHolderKind.RentedBuffer) { IsExempt = isExempt };
+    public ByteHolding Holding { get; } = new(MemoryHolderKind.RentedBuffer) { IsExempt = isExempt };
 
     /// <summary>Its index in the table's list.</summary>
     public int Position { get; set; }

@@ -6,7 +6,7 @@ internal sealed class RentalTable
     private const int KeptCapacity = 256;
     private const int RentalsInAPartialSweep = 4096;
 
-    private readonly NodeClaims _claims;
+    private readonly NodeHoldings _holdings;
     private readonly bool _isExempt;
     private readonly Lock _lock = new();
     private readonly List<Rental> _rentals = [];
@@ -21,8 +21,8 @@ internal sealed class RentalTable
     // A sweep goes down the list. A return moves only the last rental, so the sweep misses none.
     private int _unswept;
 
-    public RentalTable(NodeClaims claims, bool isExempt) =>
-        (_claims, _isExempt, _sweeperPlace) = (claims, isExempt, new(this));
+    public RentalTable(NodeHoldings holdings, bool isExempt) =>
+        (_holdings, _isExempt, _sweeperPlace) = (holdings, isExempt, new(this));
 
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
     public void Add(object buffer, long bytes, in CopyOrigin origin)
@@ -33,7 +33,7 @@ internal sealed class RentalTable
                 RentalSweeper.Add(_sweeperPlace);
 
             Rental rental = _spare.TryPop(out Rental? spare) ? spare : new Rental(_isExempt);
-            (rental.Claim.Origin, rental.Position) = (origin, _rentals.Count);
+            (rental.Holding.Origin, rental.Position) = (origin, _rentals.Count);
             _rentals.Add(rental);
             try
             {
@@ -41,7 +41,7 @@ internal sealed class RentalTable
                 _byBuffer.Remove(buffer);
                 rental.Track(buffer);
                 _byBuffer.Add(rental);
-                _claims.Rent(rental.Claim, bytes);
+                _holdings.Rent(rental.Holding, bytes);
             }
             catch
             {
@@ -61,12 +61,12 @@ internal sealed class RentalTable
 
             var rental = (Rental)found;
             Remove(rental);
-            _claims.ReleaseWithoutWake(rental.Claim);
+            _holdings.ReleaseWithoutWake(rental.Holding);
             if (_spare.Count < KeptCapacity)
                 _spare.Push(rental);
         }
 
-        _claims.Wake();
+        _holdings.Wake();
         return true;
     }
 
@@ -87,8 +87,8 @@ internal sealed class RentalTable
             if (TakeNextIfCollected() is not { } collected)
                 continue;
 
-            _claims.Node.EnsureTree().CollectedBuffers.Add(_claims, collected.Claim);
-            _claims.Wake();
+            _holdings.Node.EnsureTree().CollectedBuffers.Add(_holdings, collected.Holding);
+            _holdings.Wake();
         }
     }
 

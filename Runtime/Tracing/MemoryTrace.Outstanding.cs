@@ -30,8 +30,8 @@ public sealed partial class MemoryTrace
         CollectedBuffers collected = EnsureTree().CollectedBuffers;
         lock (collected.Lock)
         {
-            foreach (NodeClaims claims in CollectClaims([]))
-                claims.ReadHeld(reader);
+            foreach (NodeHoldings holdings in CollectHoldings([]))
+                holdings.ReadHeld(reader);
             collected.Read(this, minimumAge, table.Add);
         }
 
@@ -52,8 +52,8 @@ public sealed partial class MemoryTrace
 
         var table = new HolderTable();
         var reader = new HoldingReader(minimumAge, table.Add);
-        foreach (NodeClaims claims in CollectClaims([]))
-            claims.ReadWaiting(reader);
+        foreach (NodeHoldings holdings in CollectHoldings([]))
+            holdings.ReadWaiting(reader);
         return table.OldestFirst();
     }
 
@@ -132,12 +132,12 @@ public sealed partial class MemoryTrace
         return all;
     }
 
-    private List<NodeClaims> CollectClaims(List<NodeClaims> all)
+    private List<NodeHoldings> CollectHoldings(List<NodeHoldings> all)
     {
-        if (_own.Claims is { } claims)
-            all.Add(claims);
+        if (_own.Holdings is { } holdings)
+            all.Add(holdings);
         foreach (MemoryTrace child in GetChildren())
-            child.CollectClaims(all);
+            child.CollectHoldings(all);
         return all;
     }
 }

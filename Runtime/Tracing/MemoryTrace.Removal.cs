@@ -80,7 +80,7 @@ public sealed partial class MemoryTrace
     private bool TryUnlink(MemoryTrace child)
     {
         List<MemoryTrace> entered = [];
-        NodeClaims heir = EnsureClaims();
+        NodeHoldings heir = EnsureHoldings();
         _gate.Enter();
         try
         {
@@ -92,8 +92,8 @@ public sealed partial class MemoryTrace
                 node._isRemoved = true;
                 Remember().Peak.Raise(node._remembered?.HighestBytes ?? 0);
                 Remember().Counts += node._remembered?.Counts ?? default;
-                if (node.Own.Claims is { } claims)
-                    heir.Inherit(claims);
+                if (node.Own.Holdings is { } holdings)
+                    heir.Inherit(holdings);
             }
 
             if (_children!.Remove(child.Name) && _children.Count < _children.Capacity / 4)
@@ -118,7 +118,7 @@ public sealed partial class MemoryTrace
         entered.Add(this);
         _gate.Enter();
         Own.Gate.Enter();
-        bool isEmpty = Own.Bytes == 0 && _charges is null && Own.Claims?.WaitingRequests is null or 0;
+        bool isEmpty = Own.Bytes == 0 && _charges is null && Own.Holdings?.WaitingRequests is null or 0;
         return isEmpty && (_children is null || _children.Values.All(child => child.EnterWhileEmpty(entered)));
     }
 }

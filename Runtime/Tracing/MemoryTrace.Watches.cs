@@ -27,8 +27,8 @@ public sealed partial class MemoryTrace
         set
         {
             Remember().LimitsWatchedBytes = value;
-            foreach (NodeClaims claims in CollectClaims([]))
-                claims.SettleMeasured();
+            foreach (NodeHoldings holdings in CollectHoldings([]))
+                holdings.SettleMeasured();
             EnsureTree().Samplers?.Watches.NoteLimitsChanged();
         }
     }
@@ -128,7 +128,7 @@ public sealed partial class MemoryTrace
         return
         [
             .. samplers
-                .Nodes.Where(node => node.Own.Claims!.Measured!.IsIncomplete && !node.IsRemoved && Contains(node))
+                .Nodes.Where(node => node.Own.Holdings!.Measured!.IsIncomplete && !node.IsRemoved && Contains(node))
                 .OrderBy(node => node.Number),
         ];
     }

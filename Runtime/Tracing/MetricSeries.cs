@@ -66,14 +66,14 @@ internal sealed class MetricSeries(MemoryTrace root, int depth)
     // The root comes first in both lists. It takes the reserved and rented bytes that get no series of their own.
     private List<NodeMetrics> Publish(List<NodeSeries> all, List<TraceReading> readings)
     {
-        ClaimCounts atRoot = readings[0].Claims;
+        HoldingCounts atRoot = readings[0].Claims;
         for (int at = 1; at < all.Count; at++)
         {
-            ClaimCounts own = readings[at].Claims;
+            HoldingCounts own = readings[at].Claims;
             if (own.Reserved != 0 && !_budget.TryAdmitPart(all[at].Path, "reserved"))
-                (atRoot, own) = (atRoot + new ClaimCounts { Reserved = own.Reserved }, own with { Reserved = 0 });
+                (atRoot, own) = (atRoot + new HoldingCounts { Reserved = own.Reserved }, own with { Reserved = 0 });
             if (own.Rented != 0 && !_budget.TryAdmitPart(all[at].Path, "rented"))
-                (atRoot, own) = (atRoot + new ClaimCounts { Rented = own.Rented }, own with { Rented = 0 });
+                (atRoot, own) = (atRoot + new HoldingCounts { Rented = own.Rented }, own with { Rented = 0 });
             readings[at] = readings[at] with { Claims = own };
         }
 

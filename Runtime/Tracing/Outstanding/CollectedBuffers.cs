@@ -5,17 +5,17 @@ internal sealed class CollectedBuffers
 {
     private readonly Dictionary<(MemoryTrace Node, CopyOrigin Origin), HoldingRecord> _sums = [];
 
-    /// <summary>Held while a buffer moves here from its node's claims, so that a reader of both finds it once.</summary>
+    /// <summary>Held while a buffer moves here from its node's holdings, so that a reader of both finds it once.</summary>
     public Lock Lock { get; } = new();
 
     /// <summary>Takes the buffer's bytes out of the trace, and keeps its place. The caller wakes the waiters.</summary>
-    public void Add(NodeClaims claims, Claim claim)
+    public void Add(NodeHoldings holdings, ByteHolding holding)
     {
         lock (Lock)
         {
             try
             {
-                claim.TryDescribe(claims.Node, out HoldingRecord record);
+                holding.TryDescribe(holdings.Node, out HoldingRecord record);
                 Include(record with { CollectedBuffers = 1 });
             }
             catch (OutOfMemoryException)
@@ -23,8 +23,8 @@ internal sealed class CollectedBuffers
                 // The place is lost, but the bytes must still leave the trace.
             }
 
-            claims.CountCollectedBuffer();
-            claims.ReleaseWithoutWake(claim);
+            holdings.CountCollectedBuffer();
+            holdings.ReleaseWithoutWake(holding);
         }
     }
 

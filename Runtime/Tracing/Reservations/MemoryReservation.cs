@@ -4,18 +4,21 @@ namespace MemTrace;
 /// <remarks>All members are safe from any thread.</remarks>
 public sealed class MemoryReservation : IDisposable
 {
-    internal MemoryReservation(NodeClaims claims, string? filePath, int lineNumber)
+    internal MemoryReservation(NodeHoldings holdings, string? filePath, int lineNumber)
     {
-        Claims = claims;
-        Claim = new Claim(MemoryHolderKind.Reservation) { Origin = new CopyOrigin(filePath ?? "", lineNumber, null) };
+        Holdings = holdings;
+        Holding = new ByteHolding(MemoryHolderKind.Reservation)
+        {
+            Origin = new CopyOrigin(filePath ?? "", lineNumber, null),
+        };
     }
 
     /// <summary>How many bytes are reserved. Zero after <see cref="Dispose"/>.</summary>
-    public long Bytes => Claim.Bytes;
+    public long Bytes => Holding.Bytes;
 
-    internal NodeClaims Claims { get; }
+    internal NodeHoldings Holdings { get; }
 
-    internal Claim Claim { get; }
+    internal ByteHolding Holding { get; }
 
     /// <summary>Changes the size. Shrinking always succeeds. Growing succeeds if reserving the difference would.</summary>
     /// <remarks>A refusal evicts registered caches on this thread, if a retry then fits.</remarks>
@@ -27,15 +30,15 @@ public sealed class MemoryReservation : IDisposable
     public bool TryResize(long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        ObjectDisposedException.ThrowIf(!Claim.IsHeld, this);
-        if (Claims.Node.TryMakeHeapRoom(bytes - Bytes) && Claims.TryResize(Claim, bytes))
+        ObjectDisposedException.ThrowIf(!Holding.IsHeld, this);
+        if (Holdings.Node.TryMakeHeapRoom(bytes - Bytes) && Holdings.TryResize(Holding, bytes))
             return true;
 
-        Claims.Node.Refuse(bytes - Bytes, Claim.Origin);
+        Holdings.Node.Refuse(bytes - Bytes, Holding.Origin);
         return false;
     }
 
     /// <summary>Releases the bytes, which may let waiting requests through. A second call does nothing.</summary>
     [ReleasesMemory]
-    public void Dispose() => Claims.Release(Claim);
+    public void Dispose() => Holdings.Release(Holding);
 }

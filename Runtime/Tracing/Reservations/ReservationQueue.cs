@@ -31,8 +31,8 @@ internal sealed class ReservationQueue
         CancellationToken cancellationToken
     )
     {
-        long now = reservation.Claims.Node.EnsureTree().Clock();
-        var request = new ReservationRequest(reservation, bytes, now) { Origin = reservation.Claim.Origin };
+        long now = reservation.Holdings.Node.EnsureTree().Clock();
+        var request = new ReservationRequest(reservation, bytes, now) { Origin = reservation.Holding.Origin };
         request.Cancellation = cancellationToken.UnsafeRegister((_, token) => Cancel(request, token), null);
         FinishedRequests finished = default;
         try
@@ -57,12 +57,12 @@ internal sealed class ReservationQueue
     }
 
     /// <summary>Makes the requests that already wait at these nodes pass a new quota too.</summary>
-    public void AddQuota(Quota quota, List<NodeClaims> nodes)
+    public void AddQuota(Quota quota, List<NodeHoldings> nodes)
     {
         using (_lock.EnterUninterrupted())
         {
             List<ReservationRequest> requests = [];
-            foreach (NodeClaims node in nodes)
+            foreach (NodeHoldings node in nodes)
                 node.CopyWaitersTo(requests);
             foreach (ReservationRequest request in requests.OrderBy(request => request.Number))
                 request.AddLimit(quota);
@@ -114,7 +114,7 @@ internal sealed class ReservationQueue
     private void Add(ReservationRequest request, ref FinishedRequests finished)
     {
         request.Number = ++_lastNumber;
-        request.Reservation.Claims.AddWaiter(request);
+        request.Reservation.Holdings.AddWaiter(request);
         (request.IsWaiting, _hasMoved) = (true, true);
         _count++;
         try
@@ -134,7 +134,7 @@ internal sealed class ReservationQueue
 
     private void Start(ReservationRequest request, ref FinishedRequests finished)
     {
-        Quota[] quotas = request.Reservation.Claims.Node.Own.Quotas;
+        Quota[] quotas = request.Reservation.Holdings.Node.Own.Quotas;
         Quota? tooSmall = Array.Find(quotas, quota => quota.LimitBytes < request.Bytes);
         if (tooSmall is not null || quotas.Length == 0)
         {
@@ -254,14 +254,14 @@ internal sealed class ReservationQueue
 
     private void Refuse(ReservationRequest request, Quota? tooSmall, ref FinishedRequests finished)
     {
-        NodeClaims claims = request.Reservation.Claims;
+        NodeHoldings holdings = request.Reservation.Holdings;
         string reason = tooSmall is null
             ? "the node's reservations would exceed the largest number."
             : $"the limit of '{tooSmall.Node.Name}' is {tooSmall.LimitBytes} bytes.";
         request.Refusal = new InvalidOperationException(
-            $"A reservation of {request.Bytes} bytes at '{claims.Node.Name}' can never fit: {reason}"
+            $"A reservation of {request.Bytes} bytes at '{holdings.Node.Name}' can never fit: {reason}"
         );
-        claims.CountRefusal();
+        holdings.CountRefusal();
         tooSmall?.Progress.NoteFailure(request.StartedAt, request.Bytes, request.Origin);
         Finish(request, isGranted: false);
         finished.Add(request);
@@ -276,7 +276,7 @@ internal sealed class ReservationQueue
                 return;
 
             request.CanceledBy = cancellationToken;
-            request.Reservation.Claims.CountCancellation();
+            request.Reservation.Holdings.CountCancellation();
             request.Line!.Quota.Progress.NoteCancellation(request);
             Finish(request, isGranted: false);
             ServeDueLines(ref finished);
@@ -290,7 +290,7 @@ internal sealed class ReservationQueue
     private void Finish(ReservationRequest request, bool isGranted)
     {
         request.IsWaiting = false;
-        request.Reservation.Claims.RemoveWaiter(request, isGranted ? request.Reservation.Claim : null);
+        request.Reservation.Holdings.RemoveWaiter(request, isGranted ? request.Reservation.Holding : null);
         MakeLinesDue(request);
         request.Withdraw();
         _count--;

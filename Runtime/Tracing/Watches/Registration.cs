@@ -13,7 +13,7 @@ internal sealed class Registration<TValue> : IRegistration, IDisposable
     private long _newestReading;
 
     private Registration(MemoryTrace node, WatchKind? kind) =>
-        (Node, Kind, _counter) = (node, kind, node.EnsureClaims().EnsureMeasured());
+        (Node, Kind, _counter) = (node, kind, node.EnsureHoldings().EnsureMeasured());
 
     public MemoryTrace Node { get; }
 

@@ -1,7 +1,7 @@
 namespace MemTrace;
 
-/// <summary>A reading of the <see cref="NodeClaims"/> of one node or several.</summary>
-internal readonly record struct ClaimCounts(long Reserved, long Rented, long Waiting, long LongestWaitMilliseconds)
+/// <summary>A reading of the <see cref="NodeHoldings"/> of one node or several.</summary>
+internal readonly record struct HoldingCounts(long Reserved, long Rented, long Waiting, long LongestWaitMilliseconds)
 {
     /// <summary>The rented bytes that count toward no limit.</summary>
     public long ExemptRented { get; init; }
@@ -21,7 +21,7 @@ internal readonly record struct ClaimCounts(long Reserved, long Rented, long Wai
 
     public TimeSpan LongestStall { get; init; }
 
-    public static ClaimCounts operator +(ClaimCounts left, ClaimCounts right) =>
+    public static HoldingCounts operator +(HoldingCounts left, HoldingCounts right) =>
         new(
             Saturating.Add(left.Reserved, right.Reserved),
             Saturating.Add(left.Rented, right.Rented),

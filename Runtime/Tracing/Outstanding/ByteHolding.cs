@@ -1,7 +1,7 @@
 namespace MemTrace;
 
-/// <summary>The bytes of one reservation or one rented buffer. Only its <see cref="NodeClaims"/> changes it.</summary>
-internal sealed class Claim(MemoryHolderKind kind) : Holding
+/// <summary>The bytes of one reservation or one rented buffer. Only its <see cref="NodeHoldings"/> changes it.</summary>
+internal sealed class ByteHolding(MemoryHolderKind kind) : Holding
 {
     private long _bytes;
 

@@ -5,7 +5,7 @@ namespace MemTrace;
 /// It uses the gate of the node's <see cref="OwnCounter"/>, and allocates nothing inside it. A reservation that fits at
 /// once needs no other lock than the gates of the quotas.
 /// </remarks>
-internal sealed class NodeClaims(MemoryTrace node)
+internal sealed class NodeHoldings(MemoryTrace node)
 {
     private HoldingList _held;
     private HoldingList _waiting;
@@ -38,12 +38,12 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     /// <summary>Starts a reservation, if every limit has room and nobody waits for it.</summary>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
-    public bool TryReserve(Claim claim, long bytes)
+    public bool TryReserve(ByteHolding holding, long bytes)
     {
         EnterUnlessRemoved();
         bool fits = TryTakeRoom(bytes, _reservedBytes, isReservation: true);
         if (fits)
-            Hold(claim, bytes);
+            Hold(holding, bytes);
         Gate.Exit();
         return fits;
     }
@@ -66,13 +66,13 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     /// <exception cref="ObjectDisposedException">The reservation is released.</exception>
     /// <exception cref="InvalidOperationException">It would grow, and the node has been removed.</exception>
-    public bool TryResize(Claim claim, long bytes)
+    public bool TryResize(ByteHolding holding, long bytes)
     {
         Gate.Enter();
-        long growth = bytes - claim.Bytes;
-        if (!claim.IsHeld || (growth > 0 && node.IsRemoved))
+        long growth = bytes - holding.Bytes;
+        if (!holding.IsHeld || (growth > 0 && node.IsRemoved))
         {
-            bool isReleased = !claim.IsHeld;
+            bool isReleased = !holding.IsHeld;
             Gate.Exit();
             throw isReleased ? new ObjectDisposedException(typeof(MemoryReservation).FullName) : node.Removed();
         }
@@ -81,7 +81,7 @@ internal sealed class NodeClaims(MemoryTrace node)
             Quota.AddToAll(node.Own.Quotas, growth);
         bool fits = growth <= 0 || TryTakeRoom(growth, _reservedBytes, isReservation: true);
         if (fits)
-            SetBytes(claim, bytes);
+            SetBytes(holding, bytes);
         Gate.Exit();
 
         if (growth < 0)
@@ -91,31 +91,31 @@ internal sealed class NodeClaims(MemoryTrace node)
 
     /// <summary>Charges a buffer. It is never refused, because its memory already exists.</summary>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
-    public void Rent(Claim claim, long bytes)
+    public void Rent(ByteHolding holding, long bytes)
     {
         EnterUnlessRemoved();
-        AddToQuotas(claim, bytes);
-        Hold(claim, bytes);
+        AddToQuotas(holding, bytes);
+        Hold(holding, bytes);
         Gate.Exit();
     }
 
     /// <summary>Ends a reservation or a rental. A second call does nothing.</summary>
-    public void Release(Claim claim)
+    public void Release(ByteHolding holding)
     {
-        ReleaseWithoutWake(claim);
+        ReleaseWithoutWake(holding);
         Wake();
     }
 
     /// <summary>For a caller that holds a lock. It calls <see cref="Wake"/> after it has left.</summary>
-    public void ReleaseWithoutWake(Claim claim)
+    public void ReleaseWithoutWake(ByteHolding holding)
     {
         Gate.Enter();
-        if (claim.IsHeld)
+        if (holding.IsHeld)
         {
-            AddToQuotas(claim, -claim.Bytes);
-            SetBytes(claim, 0);
-            _held.Remove(claim);
-            claim.IsHeld = false;
+            AddToQuotas(holding, -holding.Bytes);
+            SetBytes(holding, 0);
+            _held.Remove(holding);
+            holding.IsHeld = false;
         }
 
         Gate.Exit();
@@ -159,8 +159,8 @@ internal sealed class NodeClaims(MemoryTrace node)
     }
 
     /// <param name="request">A listed request.</param>
-    /// <param name="granted">The claim that gets the bytes which the quotas have promised, or null.</param>
-    public void RemoveWaiter(ReservationRequest request, Claim? granted)
+    /// <param name="granted">The holding that gets the bytes which the quotas have promised, or null.</param>
+    public void RemoveWaiter(ReservationRequest request, ByteHolding? granted)
     {
         Gate.Enter();
         _waiting.Remove(request);
@@ -202,14 +202,14 @@ internal sealed class NodeClaims(MemoryTrace node)
     public void ReadWaiting(HoldingReader reader) => reader.Read(node, ref Gate, ref _waiting);
 
     /// <summary>The caller must not be inside the gate.</summary>
-    public ClaimCounts Read()
+    public HoldingCounts Read()
     {
         Gate.Enter();
         Holding? oldest = _waiting.Oldest;
         while (oldest is not (null or ReservationRequest))
             oldest = oldest.Next;
         long waited = oldest is null ? 0 : Environment.TickCount64 - oldest.TakenAt;
-        var counts = new ClaimCounts(_reservedBytes, _rentedBytes, WaitingRequests, waited)
+        var counts = new HoldingCounts(_reservedBytes, _rentedBytes, WaitingRequests, waited)
         {
             ExemptRented = ExemptBytes,
             Refused = Volatile.Read(ref _refusedRequests),
@@ -224,7 +224,7 @@ internal sealed class NodeClaims(MemoryTrace node)
     }
 
     /// <summary>Takes over the counts of a node that is removed.</summary>
-    public void Inherit(NodeClaims removed)
+    public void Inherit(NodeHoldings removed)
     {
         Interlocked.Add(ref _refusedRequests, Volatile.Read(ref removed._refusedRequests));
         Interlocked.Add(ref _invalidReturns, Volatile.Read(ref removed._invalidReturns));
@@ -254,9 +254,9 @@ internal sealed class NodeClaims(MemoryTrace node)
         return true;
     }
 
-    private void AddToQuotas(Claim claim, long bytes)
+    private void AddToQuotas(ByteHolding holding, long bytes)
     {
-        if (!claim.IsExempt)
+        if (!holding.IsExempt)
         {
             Quota.AddToAll(node.Own.Quotas, bytes);
             return;
@@ -267,18 +267,18 @@ internal sealed class NodeClaims(MemoryTrace node)
             quota.AddExempt(bytes);
     }
 
-    private void Hold(Claim claim, long bytes)
+    private void Hold(ByteHolding holding, long bytes)
     {
-        _held.Add(claim);
-        claim.IsHeld = true;
-        SetBytes(claim, bytes);
+        _held.Add(holding);
+        holding.IsHeld = true;
+        SetBytes(holding, bytes);
     }
 
-    private void SetBytes(Claim claim, long bytes)
+    private void SetBytes(ByteHolding holding, long bytes)
     {
-        ref long total = ref claim.Kind == MemoryHolderKind.Reservation ? ref _reservedBytes : ref _rentedBytes;
-        Volatile.Write(ref total, total + (bytes - claim.Bytes));
-        claim.Bytes = bytes;
+        ref long total = ref holding.Kind == MemoryHolderKind.Reservation ? ref _reservedBytes : ref _rentedBytes;
+        Volatile.Write(ref total, total + (bytes - holding.Bytes));
+        holding.Bytes = bytes;
         node.NoteOwnPeak();
     }
 }
