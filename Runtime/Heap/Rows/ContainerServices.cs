@@ -5,7 +5,7 @@ namespace MemTrace;
 internal sealed class ContainerServices
 {
     private readonly HashSet<object> _ofContainers = new(ReferenceEqualityComparer.Instance);
-    private readonly List<(object Service, TypeFacts Type, Region Region)> _claimed = [];
+    private readonly List<(object Service, TypeFacts Type, Region Region)> _assigned = [];
 
     public HashSet<Region> Regions => RegionsWith(static _ => true);
 
@@ -20,12 +20,12 @@ internal sealed class ContainerServices
     }
 
     /// <summary>Notes the region that an object is charged to.</summary>
-    public void NoteClaim(object value, TypeFacts type, Region region)
+    public void NoteRow(object value, TypeFacts type, Region region)
     {
         if (type.IsPlainMemoryCache || (type.IsService && region.IsBehindField && region.Name == type.ServiceName))
-            _claimed.Add((value, type, region));
+            _assigned.Add((value, type, region));
     }
 
     private HashSet<Region> RegionsWith(Func<TypeFacts, bool> fits) =>
-        [.. _claimed.Where(one => fits(one.Type) && _ofContainers.Contains(one.Service)).Select(one => one.Region)];
+        [.. _assigned.Where(one => fits(one.Type) && _ofContainers.Contains(one.Service)).Select(one => one.Region)];
 }

@@ -3,7 +3,7 @@ namespace MemTrace;
 /// <summary>One pass over everything behind some roots, which charges each object to a region. Not thread-safe.</summary>
 /// <remarks>
 /// Each field of a long-lived object is walked depth-first. That ends at the next long-lived object, or at another one that
-/// <see cref="ClaimRules"/> moves to a later <see cref="Turn"/>. So the search is breadth-first among holders, and a reference
+/// <see cref="RowRules"/> moves to a later <see cref="Turn"/>. So the search is breadth-first among holders, and a reference
 /// back finds its target marked.
 /// </remarks>
 internal sealed class RowPass : IReferenceVisitor
@@ -16,7 +16,7 @@ internal sealed class RowPass : IReferenceVisitor
     private readonly MetTypes<RowType> _types;
     private readonly CoveredBuffers? _covered;
     private readonly TurnQueue _turns = new();
-    private readonly ClaimRules _rules;
+    private readonly RowRules _rules;
     private readonly FieldValues _fieldValues = [];
 
     // The region that is being walked, and the object whose references are being visited, with its type.
@@ -32,14 +32,14 @@ internal sealed class RowPass : IReferenceVisitor
     public RowPass(HeapWalker walk, Survey survey, CoveredBuffers? covered, bool mayEndEarly)
     {
         (_walk, _survey, _types, _covered) = (walk, survey, survey.Types, covered);
-        _rules = new ClaimRules(survey, _turns);
+        _rules = new RowRules(survey, _turns);
         _region = survey.Regions.Libraries;
         _nextSurveyAt = mayEndEarly ? ObjectsBetweenSurveys : int.MaxValue;
     }
 
     public bool HasEndedEarly { get; private set; }
 
-    /// <inheritdoc cref="ClaimRules.UnreportedCopies"/>
+    /// <inheritdoc cref="RowRules.UnreportedCopies"/>
     public long UnreportedCopies => _rules.UnreportedCopies;
 
     /// <inheritdoc cref="ContainerServices"/>
@@ -74,7 +74,7 @@ internal sealed class RowPass : IReferenceVisitor
 
     void IReferenceVisitor.Visit(object? value, int field)
     {
-        if (value is not null && Claim(value) is { } type)
+        if (value is not null && Assign(value) is { } type)
             Enter(value, type, field);
     }
 
@@ -105,7 +105,7 @@ internal sealed class RowPass : IReferenceVisitor
         )
         {
             foreach (object value in late)
-                ClaimForTurn(value, _survey.Regions.Libraries);
+                AssignToTurn(value, _survey.Regions.Libraries);
             do
             {
                 for (; added < implied.Statics.Count; added++)
@@ -130,7 +130,7 @@ internal sealed class RowPass : IReferenceVisitor
             foreach (object holder in holders.OfType<object>())
             {
                 if (_types.Of(holder) is { IsLongLived: true } or { IsShard: true } or { Facts.Role: ObjectRole.Await })
-                    ClaimForTurn(holder, region);
+                    AssignToTurn(holder, region);
             }
         }
 
@@ -214,19 +214,19 @@ internal sealed class RowPass : IReferenceVisitor
         }
     }
 
-    // A long-lived value is claimed at once, so that its fields share this turn.
+    // A long-lived value is assigned at once, so that its fields share this turn.
     private void AddField(object value, Region region)
     {
         if (_types.Of(value) is { IsLongLived: true })
-            ClaimForTurn(value, region);
+            AssignToTurn(value, region);
         else
             _turns.Add(value, new(region.Turn, region), isMarked: false);
     }
 
-    private void ClaimForTurn(object value, Region region)
+    private void AssignToTurn(object value, Region region)
     {
         (_region, _parent) = (region, null);
-        if (Claim(value) is not null)
+        if (Assign(value) is not null)
             _turns.Add(
                 value,
                 new(region.Kind == RegionKind.Double ? Turn.Doubles : region.Turn, region),
@@ -234,14 +234,14 @@ internal sealed class RowPass : IReferenceVisitor
             );
     }
 
-    // All values are claimed before the first is walked, so that no walk runs into another field.
+    // All values are assigned before the first is walked, so that no walk runs into another field.
     private void WalkTurn(List<RegionStarts.Group> groups)
     {
         foreach ((Region region, bool areMarked, ChunkedList<object?> values) in groups)
         {
             (_region, _parent) = (region, null);
             for (int at = 0; at < values.Count && !areMarked; at++)
-                values[at] = Claim(values[at]!) is null ? null : values[at];
+                values[at] = Assign(values[at]!) is null ? null : values[at];
         }
 
         foreach ((Region region, _, ChunkedList<object?> values) in groups)
@@ -293,7 +293,7 @@ internal sealed class RowPass : IReferenceVisitor
     }
 
     // Marks a new object. Returns its type if it belongs to the present region.
-    private RowType? Claim(object value)
+    private RowType? Assign(object value)
     {
         RowType? type = _types.Of(value);
         if (type is { IsPlain: true })

@@ -2,7 +2,7 @@ namespace MemTrace;
 
 /// <summary>Decides, for one pass, whether an object stays in the region that has reached it, or else when and where it is walked.</summary>
 /// <remarks>It is asked only about objects that are not <see cref="RowType.IsPlain"/>. Not thread-safe.</remarks>
-internal sealed class ClaimRules(Survey survey, TurnQueue turns)
+internal sealed class RowRules(Survey survey, TurnQueue turns)
 {
     private readonly RegionTable _regions = survey.Regions;
 
@@ -39,7 +39,7 @@ internal sealed class ClaimRules(Survey survey, TurnQueue turns)
         }
 
         Placement? later = Place(value, type, site);
-        Services.NoteClaim(value, type.Facts, later?.Region ?? site.Region);
+        Services.NoteRow(value, type.Facts, later?.Region ?? site.Region);
         if (later is not { } place)
             return false;
 
