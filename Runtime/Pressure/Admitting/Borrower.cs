@@ -27,7 +27,7 @@ internal sealed class Borrower
     public int RunningRequests { get; set; }
 
     /// <summary>The account of its last request that has ended.</summary>
-    public Account? Payer { get; private set; }
+    public ReserveAccount? Payer { get; private set; }
 
     /// <summary>What it has allocated since the last collection that was judged.</summary>
     public long UnsettledBytes { get; private set; }
@@ -35,7 +35,7 @@ internal sealed class Borrower
     /// <summary>What it has allocated before that, since the last growth was paid for. A slow leak may be among it.</summary>
     public long ClearedBytes { get; private set; }
 
-    public void NoteRequest(Account payer, long allocatedBytes) =>
+    public void NoteRequest(ReserveAccount payer, long allocatedBytes) =>
         (Payer, UnsettledBytes, Requests) = (payer, UnsettledBytes + allocatedBytes, Requests + 1);
 
     /// <summary>A collection has found no growth.</summary>

@@ -22,15 +22,15 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
     private long _paidBytes = liveBytes;
 
     /// <summary>For the first request of an endpoint, whose size nobody knows.</summary>
-    public Account First { get; } = new(limitBytes / 128);
+    public ReserveAccount First { get; } = new(limitBytes / 128);
 
     /// <summary>For endpoints that have not yet shown that they keep nothing.</summary>
-    public Account Trial { get; } = new(limitBytes / 64);
+    public ReserveAccount Trial { get; } = new(limitBytes / 64);
 
-    public Account Trusted { get; } = new(limitBytes / 64);
+    public ReserveAccount Trusted { get; } = new(limitBytes / 64);
 
     /// <summary>For growth outside of requests, such as the work that they leave to a queue.</summary>
-    public Account Unexplained { get; } = new(limitBytes / 128 * 3);
+    public ReserveAccount Unexplained { get; } = new(limitBytes / 128 * 3);
 
     /// <summary>Less growth than this is noise.</summary>
     public long StepBytes => limitBytes / 1024;
@@ -46,7 +46,7 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
 
     public void NoteRequest(Loan loan, RequestCost cost, long now)
     {
-        (Borrower borrower, Account account) = (loan.Borrower, loan.Account);
+        (Borrower borrower, ReserveAccount account) = (loan.Borrower, loan.Account);
 
         // A collection during the request has seen its bytes before they were measured.
         long seen = Math.Min(cost.AllocatedBytes, Unexplained.KeptBytes - loan.UnexplainedBytes);
@@ -113,7 +113,7 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
     private void Refund(long bytes)
     {
         _paidBytes -= bytes;
-        foreach (Account account in (ReadOnlySpan<Account>)[Unexplained, Trusted, Trial, First])
+        foreach (ReserveAccount account in (ReadOnlySpan<ReserveAccount>)[Unexplained, Trusted, Trial, First])
         {
             long refund = Math.Min(bytes, account.KeptBytes);
             account.KeptBytes -= refund;
@@ -123,7 +123,7 @@ internal sealed class GrowthLedger(long limitBytes, long liveBytes)
 
     private void LimitUnsettled(long bytes)
     {
-        foreach (Account account in (ReadOnlySpan<Account>)[First, Trial, Trusted])
+        foreach (ReserveAccount account in (ReadOnlySpan<ReserveAccount>)[First, Trial, Trusted])
             account.LimitUnsettled(bytes);
     }
 }

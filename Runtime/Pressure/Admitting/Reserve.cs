@@ -157,7 +157,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
 
     private bool MayLendSoon(Borrower borrower, EndpointUsage endpoint, long inputBytes)
     {
-        (Account account, long bytes) = ChooseAccount(borrower, endpoint);
+        (ReserveAccount account, long bytes) = ChooseAccount(borrower, endpoint);
         bytes = Math.Max(bytes, inputBytes);
         bool mayBorrow = collector.Clock() >= borrower.ResumesAt && account.MayCoverAlone(bytes);
         bool awaitsFullCollection = _unpaidBytes > 0;
@@ -170,7 +170,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
     // Null if no collection could get the request admitted.
     private Loan? Offer(Borrower borrower, EndpointUsage endpoint, long inputBytes)
     {
-        (Account account, long bytes) = ChooseAccount(borrower, endpoint);
+        (ReserveAccount account, long bytes) = ChooseAccount(borrower, endpoint);
         long concurrent = borrower.RunningRequests == 0 ? 0 : Math.Max(endpoint.PeakBytes, MinConcurrentBytes);
         bytes = Math.Max(Math.Max(bytes, concurrent), inputBytes);
         long now = collector.Clock();
@@ -198,7 +198,7 @@ internal sealed class Reserve(Limit[] limits, Collector collector)
         return true;
     }
 
-    private (Account Account, long Bytes) ChooseAccount(Borrower borrower, EndpointUsage endpoint)
+    private (ReserveAccount Account, long Bytes) ChooseAccount(Borrower borrower, EndpointUsage endpoint)
     {
         long expected = endpoint.ExpectedBytes;
 

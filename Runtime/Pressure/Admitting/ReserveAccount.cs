@@ -1,7 +1,7 @@
 namespace MemTrace;
 
 /// <summary>A part of a <see cref="Reserve"/>. Used under its lock.</summary>
-internal sealed class Account(long capacityBytes)
+internal sealed class ReserveAccount(long capacityBytes)
 {
     public long CapacityBytes => capacityBytes;
 
