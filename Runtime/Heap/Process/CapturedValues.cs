@@ -38,7 +38,7 @@ internal sealed class CapturedValues(HeapWalker walk)
         if (!_opened.Add(owner))
             return;
 
-        FieldValues fields = [];
+        FieldReferences fields = [];
         fields.Read(owner, type);
         foreach ((object value, int field) in fields)
         {

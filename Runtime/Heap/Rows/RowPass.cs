@@ -17,7 +17,7 @@ internal sealed class RowPass : IReferenceVisitor
     private readonly CoveredBuffers? _covered;
     private readonly TurnQueue _turns = new();
     private readonly RowRules _rules;
-    private readonly FieldValues _fieldValues = [];
+    private readonly FieldReferences _fieldValues = [];
 
     // The region that is being walked, and the object whose references are being visited, with its type.
     private Region _region;

@@ -71,7 +71,7 @@ internal sealed class LeakTrails
     // A delegate without a target is made only once, so just the new objects that refer to it show it.
     private static IEnumerable<string> CallbacksOf(Arrival arrival)
     {
-        FieldValues fields = [];
+        FieldReferences fields = [];
         if (!arrival.Type.Facts.IsArray)
             fields.Read(arrival.Value, arrival.Type.Facts);
         return (

@@ -5,7 +5,7 @@ namespace MemTrace;
 internal sealed class GaugedFields(Func<Type, StaticRoot> readStatics)
 {
     private readonly Dictionary<(Type, string), (TypeFacts Type, int Position)?> _fields = [];
-    private readonly FieldValues _values = [];
+    private readonly FieldReferences _values = [];
 
     /// <summary>Null unless the owner has a field of that name which can hold objects.</summary>
     public GaugedField? Find(object owner, string name) =>

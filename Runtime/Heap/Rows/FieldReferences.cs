@@ -1,7 +1,7 @@
 namespace MemTrace;
 
 /// <summary>The references of one object, each with the position of its field. Not thread-safe.</summary>
-internal sealed class FieldValues : List<(object Value, int Field)>, IReferenceVisitor
+internal sealed class FieldReferences : List<(object Value, int Field)>, IReferenceVisitor
 {
     /// <summary>Replaces the content.</summary>
     public void Read(object owner, TypeFacts type)
