@@ -19,7 +19,7 @@
  *   sharedBytes: number, evictionsForRequests: number, evictionsForPressure: number, evictedBytes: number,
  *   lastEvictionAgeSeconds: number | null, entries: number | null, unsizedEntries: number | null,
  *   estimatedBytes: number | null }} CacheRow
- * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} HolderList
+ * @typedef {{ items: Holder[], omittedCount: number, omittedBytes: number }} SiteList
  * @typedef {{ name: string, bytes: number, bufferBytes: number, growthBytes: number,
  *   types: { name: string, count: number, bytes: number }[] }} HolderRow
  * @typedef {{ bytes: number, outsideBytes: number, isNoticeable: boolean }} LiveHeap
@@ -33,8 +33,8 @@
  * @typedef {{ time: string, totalBytes: number }} NodeSample
  * @typedef {{ name: string, level: string, source: string, limitBytes: number | null, traceLimitBytes: number | null,
  *   isStalled: boolean, current: Sample, history: Sample[], tree: TreeNode,
- *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: HolderList, rented: HolderList,
- *   waiting: HolderList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
+ *   largest: { path: string[], ownBytes: number }[], copies: Site[], reservations: SiteList, rented: SiteList,
+ *   waiting: SiteList, measures: Measure[], stalls: Stall[], caches: CacheRow[],
  *   evictions: { count: number, bytes: number }, process: ProcessShares, recount?: Recount,
  *   refusals?: Refusals, nodeHistory?: NodeSample[] }} MemoryReport
  */
@@ -487,7 +487,7 @@ const siteItem = (site) =>
         site.unreportedCopies ? `, ${site.unreportedCopies.toLocaleString("en")} not reported` : "",
     );
 
-/** @type {(list: HolderList, noun: string, nodeLink: (path: string[]) => Element) => Element[]} */
+/** @type {(list: SiteList, noun: string, nodeLink: (path: string[]) => Element) => Element[]} */
 function holderItems({ items, omittedCount, omittedBytes }, noun, nodeLink) {
     const shown = items.map((holder) =>
         placeItem(

@@ -1,14 +1,14 @@
 namespace MemTrace.Hosting;
 
 /// <summary>The first places of a list, and the sum of the others.</summary>
-internal sealed record HolderList(HolderSite[] Items, long OmittedCount, long OmittedBytes)
+internal sealed record SiteList(HolderSite[] Items, long OmittedCount, long OmittedBytes)
 {
     private const int Length = 10;
 
-    public static HolderList Of(IEnumerable<HolderSite> sites)
+    public static SiteList Of(IEnumerable<HolderSite> sites)
     {
         HolderSite[] all = [.. sites];
-        return new HolderList(
+        return new SiteList(
             [.. all.Take(Length)],
             all.Skip(Length).Sum(site => site.Count),
             all.Skip(Length).SumBytes(site => site.Bytes)
