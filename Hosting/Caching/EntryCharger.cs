@@ -58,7 +58,7 @@ internal sealed class EntryCharger(
         if (traced.Entry is not { } entry)
             return;
 
-        Measurement measurement = sizer.Measure(traced, entry, declaration, WalkBudget.Short);
+        EntryMeasurement measurement = sizer.Measure(traced, entry, declaration, WalkBudget.Short);
         Correct(measurement.Overcharged, StepsPerWrite);
         Charge(traced, declaration.Value, measurement);
         if (measurement.Sampler is { } sampler && measurement.Cost.Bytes <= MaxBytesToWatch && sampler.ChooseNext())
@@ -141,7 +141,7 @@ internal sealed class EntryCharger(
             return default;
 
         Declaration declaration = sizer.DeclareAgain(entry);
-        Measurement measurement = sizer.Measure(traced, entry, declaration, budget);
+        EntryMeasurement measurement = sizer.Measure(traced, entry, declaration, budget);
         if (budget.IsLong)
             (traced.HadLongWalk, _presumedBytes) = (true, measurement.Cost.ExclusiveBytes);
         Correct(measurement.Overcharged, stepsForOthers);
@@ -161,7 +161,7 @@ internal sealed class EntryCharger(
         return (measurement.Steps, drift > before.ExclusiveBytes / CostToErrorRatio);
     }
 
-    private void Charge(TracedEntry traced, object? value, in Measurement measurement)
+    private void Charge(TracedEntry traced, object? value, in EntryMeasurement measurement)
     {
         if (!ledger.TryCharge(traced, value, measurement.Cost))
             Drop(traced, EvictionReason.Capacity);

@@ -34,7 +34,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
     /// <summary>The place of the next object that becomes pending.</summary>
     public int PendingCount => _work.Count;
 
-    public Measurement Measure(TracedEntry entry, object key, object? value, SizeSource source, WalkBudget budget)
+    public EntryMeasurement Measure(TracedEntry entry, object key, object? value, SizeSource source, WalkBudget budget)
     {
         _sharing.Begin(entry, key.GetHashCode());
         Run(key, value, source, budget);
@@ -45,7 +45,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
             Run(key, value, source, budget);
         }
 
-        var result = new Measurement(
+        var result = new EntryMeasurement(
             _sharing.TakeCost(firstShared: 0),
             _unfinished,
             _sharing.Overcharged,

@@ -43,7 +43,7 @@ internal sealed class SharedObjectFinder(
     /// <summary>Null if the value is a leaf, or is itself shared.</summary>
     public TypeShape? RootShape => _run.RootShape;
 
-    /// <inheritdoc cref="Measurement.Overcharged"/>
+    /// <inheritdoc cref="EntryMeasurement.Overcharged"/>
     public Dictionary<TracedEntry, long>? Overcharged => _run.Overcharged;
 
     /// <summary>Whether it has found an overlap too late for the items before it, which are shared too.</summary>

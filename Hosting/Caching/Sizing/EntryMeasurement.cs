@@ -8,7 +8,7 @@ namespace MemTrace.Hosting;
 /// <param name="Steps">The work that it took.</param>
 /// <param name="Confidence">Whether a long walk must follow.</param>
 /// <param name="UnclearService">The type of a service in the value, of which it is unknown how much the cache keeps alive.</param>
-internal readonly record struct Measurement(
+internal readonly record struct EntryMeasurement(
     EntryCost Cost,
     object? Unfinished = null,
     Dictionary<TracedEntry, long>? Overcharged = null,
