@@ -22,7 +22,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
     private Type? _unclearService;
     private bool _hasSearchedSingletons;
 
-    public ObjectWalk(TypeShapes shapes, Singletons singletons, SharedObjects sharedObjects, Sightings sightings)
+    public ObjectWalk(TypeShapes shapes, Singletons singletons, SharedObjectTable sharedObjects, Sightings sightings)
     {
         (_shapes, _singletons) = (shapes, singletons);
         _arrays = new(this, _progress);

@@ -9,7 +9,7 @@ namespace MemTrace.Hosting;
 /// <param name="members">The sorted identity hashes of the objects in it that may be cached themselves.</param>
 internal sealed class SharedObject(EntryCost cost, int[] members)
 {
-    /// <summary>This record, and its place in the table of <see cref="SharedObjects"/>.</summary>
+    /// <summary>This record, and its place in the table of <see cref="SharedObjectTable"/>.</summary>
     public const int OverheadBytes = 152;
 
     // One bit for each hash of a key.

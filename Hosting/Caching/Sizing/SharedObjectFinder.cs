@@ -11,7 +11,7 @@ namespace MemTrace.Hosting;
 internal sealed class SharedObjectFinder(
     ObjectWalk walk,
     WalkProgress progress,
-    SharedObjects sharedObjects,
+    SharedObjectTable sharedObjects,
     Sightings sightings
 )
 {

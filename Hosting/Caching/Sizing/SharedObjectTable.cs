@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace MemTrace.Hosting;
 
 /// <summary>The objects that are known to be shared. It keeps none of them alive. Thread-safe.</summary>
-internal sealed class SharedObjects(MemoryTrace trace, ILogger logger)
+internal sealed class SharedObjectTable(MemoryTrace trace, ILogger logger)
 {
     private const int MinKeysOfApplicationState = 8;
     private const int LimitToApplicationStateRatio = 8;
