@@ -13,7 +13,7 @@ internal sealed class EntryCharger(
     MemoryCacheLedger ledger,
     EntryStore store,
     EntrySizer sizer,
-    TypeShapes shapes,
+    TypeShapeCache shapes,
     ILogger logger
 )
 {

@@ -46,7 +46,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         _links = _options.TrackLinkedCacheEntries ? new LinkFilter() : null;
         _lostEntries = _options.TrackStatistics ? new LostEntrySearch(this, Ledger) : null;
         _store = new EntryStore(this, _links, countsLookups: _options.TrackStatistics);
-        var shapes = new TypeShapes(new ServiceTypes(registration.Services), platform.CanCompile);
+        var shapes = new TypeShapeCache(new ServiceTypes(registration.Services), platform.CanCompile);
         var singletons = new Singletons(services, registration, shapes);
         var sizer = new EntrySizer(shapes, singletons, tracing.Value.SizeOf, Trace, logger);
         _charger = new EntryCharger(Trace, Ledger, _store, sizer, shapes, logger);

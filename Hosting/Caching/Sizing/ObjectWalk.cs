@@ -9,7 +9,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
     // The memory of an idle walk is not counted.
     private const int MaxReusedCapacity = 8192;
 
-    private readonly TypeShapes _shapes;
+    private readonly TypeShapeCache _shapes;
     private readonly Singletons _singletons;
     private readonly ArraySampler _arrays;
     private readonly SharedObjectFinder _sharing;
@@ -22,7 +22,12 @@ internal sealed class ObjectWalk : IReferenceVisitor
     private Type? _unclearService;
     private bool _hasSearchedSingletons;
 
-    public ObjectWalk(TypeShapes shapes, Singletons singletons, SharedObjectTable sharedObjects, Sightings sightings)
+    public ObjectWalk(
+        TypeShapeCache shapes,
+        Singletons singletons,
+        SharedObjectTable sharedObjects,
+        Sightings sightings
+    )
     {
         (_shapes, _singletons) = (shapes, singletons);
         _arrays = new(this, _progress);

@@ -2,7 +2,7 @@ namespace MemTrace.Hosting;
 
 /// <summary>The entries that were read since they were last measured. Their readers may have filled them. Thread-safe.</summary>
 /// <remarks>Only the timer measures them, with a fixed effort on average. So reads and writes pay for no walk.</remarks>
-internal sealed class ReadValues(TypeShapes shapes)
+internal sealed class ReadValues(TypeShapeCache shapes)
 {
     // A reader changes the value after its read. The next tick can come before that.
     private const int TicksToWait = 2;

@@ -5,7 +5,7 @@ namespace MemTrace.Hosting;
 /// A <see cref="Lazy{T}"/> or a growing value announces nothing, so it is polled. Time is counted in writes, because they
 /// are what fills the cache. The pause grows with each poll, so changes that never come cost little and hold up no others.
 /// </remarks>
-internal sealed class RemeasureQueue(TypeShapes shapes)
+internal sealed class RemeasureQueue(TypeShapeCache shapes)
 {
     private const int MinCountToPurge = 256;
 

@@ -7,7 +7,7 @@ namespace MemTrace.Hosting;
 /// To ask the container would create services. So a search follows the fields of the container's own objects, whatever
 /// their names, and stops at all others. It is repeated, because singletons are created at their first use.
 /// </remarks>
-internal sealed class Singletons(IServiceProvider root, MemoryCacheRegistration registration, TypeShapes shapes)
+internal sealed class Singletons(IServiceProvider root, MemoryCacheRegistration registration, TypeShapeCache shapes)
 {
     private volatile HashSet<object> _found = new(ReferenceEqualityComparer.Instance);
 
@@ -43,7 +43,7 @@ internal sealed class Singletons(IServiceProvider root, MemoryCacheRegistration 
         return isCreatedOnce && !isGeneralPurpose ? type : null;
     }
 
-    private sealed class Search(TypeShapes shapes) : IReferenceVisitor
+    private sealed class Search(TypeShapeCache shapes) : IReferenceVisitor
     {
         private readonly HashSet<object> _found = new(ReferenceEqualityComparer.Instance);
         private readonly Stack<object> _work = [];

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace MemTrace.Hosting;
 
 /// <summary>The shape of each type that was met. It keeps no assembly from unloading. Thread-safe.</summary>
-internal sealed class TypeShapes(ServiceTypes services, bool mayCompile)
+internal sealed class TypeShapeCache(ServiceTypes services, bool mayCompile)
 {
     private const int RecentBits = 8;
 
