@@ -36,7 +36,7 @@ public sealed class SamplerTests : WatchTest
     public void ReadingThatThrows_IsIncomplete_AndItsTimerGoesOn(int length, string reason)
     {
         var sampler = new FailingSampler(Timers.Clock, length);
-        sampler.Add(Registration<long>.Create(Root, this, _ => 1, kind: null));
+        sampler.Add(SampledRegistration<long>.Create(Root, this, _ => 1, kind: null));
 
         Assert.Single(Timers.Running).Fire();
 

@@ -56,7 +56,9 @@ public sealed partial class MemoryTrace
         ArgumentNullException.ThrowIfNull(owner);
         ArgumentNullException.ThrowIfNull(bytes);
         ThrowIfRemoved();
-        return EnsureTree().EnsureSamplers(Root).Gauges.Add(Registration<long>.Create(this, owner, bytes, kind: null));
+        return EnsureTree()
+            .EnsureSamplers(Root)
+            .Gauges.Add(SampledRegistration<long>.Create(this, owner, bytes, kind: null));
     }
 
     /// <summary>Includes the heap bytes that a field keeps alive, from the next reading on. An object is charged once in a tree.</summary>
@@ -76,7 +78,7 @@ public sealed partial class MemoryTrace
     {
         ArgumentNullException.ThrowIfNull(owner);
         ArgumentNullException.ThrowIfNull(field);
-        return PrepareWatch(kind).Add(Registration<object?>.Create(this, owner, field, kind));
+        return PrepareWatch(kind).Add(SampledRegistration<object?>.Create(this, owner, field, kind));
     }
 
     /// <summary>Watches a collection until it is garbage collected. For the initializer of a read-only field.</summary>

@@ -11,7 +11,7 @@ internal sealed class CountHistory
     private const double ShareAtRestOfOtherTests = 0.25;
 
     private readonly MemoryTrace[] _tops;
-    private readonly Registration<long>[] _gauges;
+    private readonly SampledRegistration<long>[] _gauges;
 
     // The position of each node in a reading.
     private readonly Dictionary<MemoryTrace, int> _nodes;
@@ -23,7 +23,7 @@ internal sealed class CountHistory
 
     /// <param name="tops">The measured node, and the roots of other trees that count for the same program.</param>
     /// <param name="gauges">The gauges at and below them that belong to no other test.</param>
-    public CountHistory(MemoryTrace[] tops, Registration<long>[] gauges)
+    public CountHistory(MemoryTrace[] tops, SampledRegistration<long>[] gauges)
     {
         (_tops, _gauges) = (tops, gauges);
         _nodes = tops.SelectMany(top => top.Subtree())
@@ -45,7 +45,7 @@ internal sealed class CountHistory
         _gaugeReadings[runs] = Array.ConvertAll(_gauges, gauge =>
             gauge.Read(out _, out long bytes) is null ? bytes : gauge.Bytes
         );
-        foreach ((Registration<long> gauge, long bytes) in _gauges.Zip(_gaugeReadings[runs]))
+        foreach ((SampledRegistration<long> gauge, long bytes) in _gauges.Zip(_gaugeReadings[runs]))
             Add(counts, gauge.Node, bytes);
     }
 

@@ -11,7 +11,7 @@ internal sealed record ExactRecount(
     HeldMemory Held,
     TraceCount Counted,
     GaugeFindings Gauges,
-    Registration<long>[] OwnGauges,
+    SampledRegistration<long>[] OwnGauges,
     MemoryTrace[] Hosts,
     Census Census
 )

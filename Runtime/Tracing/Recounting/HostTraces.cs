@@ -25,12 +25,12 @@ internal sealed class HostTraces(IEnumerable<DefaultMirror> reached)
             );
 
     /// <summary>Reads the gauges that the hosts do not have from the default trace.</summary>
-    public Registration<long>[] ReadGauges() => [.. Roots.SelectMany(ReadGauges)];
+    public SampledRegistration<long>[] ReadGauges() => [.. Roots.SelectMany(ReadGauges)];
 
     /// <summary>The buffers of their watches and traced caches.</summary>
     public IEnumerable<object> FindBuffers(HeapWalker walker) => Roots.SelectMany(host => FindBuffers(host, walker));
 
-    private static IEnumerable<Registration<long>> ReadGauges(MemoryTrace host)
+    private static IEnumerable<SampledRegistration<long>> ReadGauges(MemoryTrace host)
     {
         GaugeSampler? gauges = host.EnsureTree().Samplers?.Gauges;
         gauges?.Read();

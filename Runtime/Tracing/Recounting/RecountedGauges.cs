@@ -13,7 +13,7 @@ internal sealed class RecountedGauges
     /// <param name="scout">It has looked for those fields.</param>
     /// <param name="walker">The search.</param>
     public RecountedGauges(
-        IEnumerable<Registration<long>> registrations,
+        IEnumerable<SampledRegistration<long>> registrations,
         MemoryTrace[] added,
         RootScout scout,
         HeapWalker walker
@@ -57,7 +57,7 @@ internal sealed class RecountedGauges
 
     /// <summary>The gauges that belong to no other test.</summary>
     /// <param name="reached">The roots, and the owners and field buffers that they hold.</param>
-    public Registration<long>[] FindOwn(HashSet<object> reached) =>
+    public SampledRegistration<long>[] FindOwn(HashSet<object> reached) =>
         Array.ConvertAll(WithoutForeign(reached), gauge => gauge.Registration);
 
     /// <param name="reached">The roots, and the owners and field buffers that they hold.</param>
@@ -131,16 +131,16 @@ internal sealed class RecountedGauges
             ),
         ];
 
-    private sealed class Gauge(Registration<long> registration, object? owner, GaugedField? ownField)
+    private sealed class Gauge(SampledRegistration<long> registration, object? owner, GaugedField? ownField)
         : FieldCount(registration.Node, registration.Bytes, ownField)
     {
-        public Registration<long> Registration => registration;
+        public SampledRegistration<long> Registration => registration;
 
         public object? Owner => owner;
 
         public string? Failure { get; } = registration.Failure;
 
-        public static Gauge Read(Registration<long> registration, GaugedFields fields) =>
+        public static Gauge Read(SampledRegistration<long> registration, GaugedFields fields) =>
             registration.ReadOwner() is var owner && owner is not null && RuntimeFeature.IsDynamicCodeSupported
                 ? new(registration, owner, fields.Find(owner, registration.Node.Name))
                 : new(registration, owner, ownField: null);

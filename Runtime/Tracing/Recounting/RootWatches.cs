@@ -37,7 +37,7 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
         new Registrations(
             Array.ConvertAll(roots, root =>
                 sampler.Add(
-                    Registration<object?>.Create(node, root, StaticRoot.Resolve, WatchKind.Holder, isRoot: true)
+                    SampledRegistration<object?>.Create(node, root, StaticRoot.Resolve, WatchKind.Holder, isRoot: true)
                 )
             )
         );
@@ -49,14 +49,14 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
     /// <returns>The bytes that the roots hold. Zero if the walk has given up.</returns>
     public long AddSample(Reading<object?> reading, HeapWalker walk, Sample[] samples)
     {
-        Registration<object?>[] watches = Array.FindAll(reading.Registrations, static watch => watch.IsRoot);
+        SampledRegistration<object?>[] watches = Array.FindAll(reading.Registrations, static watch => watch.IsRoot);
         if (watches.Length == 0)
             return 0;
 
         long fieldBytes = samples.Sum(static sample => sample.Bytes);
         var before = TraceCount.Read(node, fieldBytes);
         GCMemoryInfo collection = FullCollections.Last;
-        (Registration<object?>[] living, List<object> roots) = Resolve(reading, watches);
+        (SampledRegistration<object?>[] living, List<object> roots) = Resolve(reading, watches);
         NoteFirstReading(living, before);
         ImpliedRoots? implied = FindImplied(reading, walk, roots);
         HeldMemory? held = new RootWalk(walk, roots) { Implied = implied }.Run();
@@ -93,14 +93,14 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
             _failure = reason;
     }
 
-    private static (Registration<object?>[] Living, List<object> Roots) Resolve(
+    private static (SampledRegistration<object?>[] Living, List<object> Roots) Resolve(
         Reading<object?> reading,
-        Registration<object?>[] watches
+        SampledRegistration<object?>[] watches
     )
     {
-        List<Registration<object?>> living = [];
+        List<SampledRegistration<object?>> living = [];
         List<object> roots = [];
-        foreach (Registration<object?> watch in watches)
+        foreach (SampledRegistration<object?> watch in watches)
         {
             if (reading.Call(watch, out _, out object? root) is null && root is not null)
             {
@@ -120,9 +120,9 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
 
         var implied = new ImpliedRoots(new ProgramStatics(walk), roots.Exists(static root => root is IServiceProvider));
         long allocated = GC.GetAllocatedBytesForCurrentThread();
-        foreach (Registration<long> gauge in gauges.Registrations.ToArray())
+        foreach (SampledRegistration<long> gauge in gauges.Registrations.ToArray())
             implied.AddOwner(gauge.ReadOwner());
-        foreach (Registration<object?> watch in reading.Registrations.Where(static watch => !watch.IsRoot))
+        foreach (SampledRegistration<object?> watch in reading.Registrations.Where(static watch => !watch.IsRoot))
         {
             reading.Call(watch, out object? owner, out object? value);
             implied.AddOwner(owner);
@@ -136,7 +136,7 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
     }
 
     // If the first walk of some roots fails, this result without rows carries the reason.
-    private void NoteFirstReading(Registration<object?>[] roots, TraceCount counted)
+    private void NoteFirstReading(SampledRegistration<object?>[] roots, TraceCount counted)
     {
         lock (_lock)
         {
@@ -159,7 +159,12 @@ internal sealed class RootWatches(MemoryTrace node, GaugeSampler gauges)
         }
     }
 
-    private sealed record Result(long Reading, Registration<object?>[] Roots, HeldMemory Held, TraceCount Counted)
+    private sealed record Result(
+        long Reading,
+        SampledRegistration<object?>[] Roots,
+        HeldMemory Held,
+        TraceCount Counted
+    )
     {
         public MemoryRecount Recount { get; } = new(Held, Counted);
 

@@ -66,14 +66,14 @@ internal sealed class DefaultMirror : IDisposable
             if (_source?.EnsureTree().Samplers is not { } originals)
                 return;
 
-            foreach (Registration<long> gauge in originals.Gauges.Registrations.NewerThan(_newestGauge))
+            foreach (SampledRegistration<long> gauge in originals.Gauges.Registrations.NewerThan(_newestGauge))
             {
                 if (gauge.ReadOwner() is not null)
                     Samplers.Gauges.Add(gauge.MirrorAt(NodeFor(gauge.Node)));
                 _newestGauge = gauge.Number;
             }
 
-            foreach (Registration<object?> watch in originals.Watches.Registrations.NewerThan(_newestWatch))
+            foreach (SampledRegistration<object?> watch in originals.Watches.Registrations.NewerThan(_newestWatch))
             {
                 if (watch.ReadOwner() is not null)
                     AddWatch(watch.MirrorAt(watch.IsRoot ? _root : NodeFor(watch.Node)));
@@ -107,7 +107,7 @@ internal sealed class DefaultMirror : IDisposable
 
     private static void EndMirrored<TValue>(Sampler<TValue> sampler)
     {
-        foreach (Registration<TValue> mirrored in sampler.Registrations.ToArray().Where(one => one.IsMirrored))
+        foreach (SampledRegistration<TValue> mirrored in sampler.Registrations.ToArray().Where(one => one.IsMirrored))
             mirrored.Dispose();
     }
 
@@ -129,12 +129,12 @@ internal sealed class DefaultMirror : IDisposable
             _source = source;
             MemoryTrace node = NodeFor(source);
             Samplers.Gauges.Add(
-                Registration<long>.Create(node, source, ReadUnmeasuredBytes, kind: null, isMirrored: true)
+                SampledRegistration<long>.Create(node, source, ReadUnmeasuredBytes, kind: null, isMirrored: true)
             );
         }
     }
 
-    private void AddWatch(Registration<object?> watch)
+    private void AddWatch(SampledRegistration<object?> watch)
     {
         Samplers.Watches.PrepareFor(watch.Node);
         Samplers.Watches.Add(watch);

@@ -9,7 +9,7 @@ namespace MemTrace;
 /// <param name="fields">The value of each.</param>
 /// <param name="walk">Returns one sample for each of some fields.</param>
 internal sealed class GaugeOverlap(
-    Registration<object?>[] watches,
+    SampledRegistration<object?>[] watches,
     WatchedField[] fields,
     Func<WatchedField[], Sample[]> walk
 )
@@ -17,7 +17,7 @@ internal sealed class GaugeOverlap(
     /// <summary>Walks the watched fields, and returns one sample for each.</summary>
     /// <param name="registrations">The gauges of the tree.</param>
     /// <param name="reader">Reads their fields.</param>
-    public Sample[] Run(Registration<long>[] registrations, GaugedFields reader)
+    public Sample[] Run(SampledRegistration<long>[] registrations, GaugedFields reader)
     {
         bool hasChargedField = Array.Exists(fields, one =>
             one is { Value: not null, Kind: not WatchKind.CountedCache }
@@ -43,14 +43,14 @@ internal sealed class GaugeOverlap(
     private static Sample Less(Sample sample, long bytes) => sample with { Bytes = sample.Bytes - bytes };
 
     // No watch is charged for the storage of a counted cache in any case.
-    private List<Gauge> FindGaugesOfFields(Registration<long>[] registrations, GaugedFields reader)
+    private List<Gauge> FindGaugesOfFields(SampledRegistration<long>[] registrations, GaugedFields reader)
     {
         HashSet<object?> counted = new(
             fields.Where(one => one is { Kind: WatchKind.CountedCache, Value: not null }).Select(one => one.Value),
             ReferenceEqualityComparer.Instance
         );
         List<Gauge> gauges = [];
-        foreach (Registration<long> gauge in registrations)
+        foreach (SampledRegistration<long> gauge in registrations)
         {
             if (
                 gauge.Bytes > 0

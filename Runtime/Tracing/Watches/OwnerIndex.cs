@@ -11,7 +11,7 @@ internal sealed class OwnerIndex<TValue>
     public bool Contains(MemoryTrace node, object owner, WatchKind? kind) =>
         _keys.Contains(new Key(node, kind, RuntimeHelpers.GetHashCode(owner)) { WantedOwner = owner });
 
-    public void Add(Registration<TValue> registration, object owner) =>
+    public void Add(SampledRegistration<TValue> registration, object owner) =>
         _keys.Add(
             new Key(registration.Node, registration.Kind, RuntimeHelpers.GetHashCode(owner))
             {
@@ -26,7 +26,7 @@ internal sealed class OwnerIndex<TValue>
     // A stored key has a registration, and the key of a lookup has the wanted owner.
     private readonly record struct Key(MemoryTrace Node, WatchKind? Kind, int OwnerHash)
     {
-        public Registration<TValue>? Registration { get; init; }
+        public SampledRegistration<TValue>? Registration { get; init; }
 
         public object? WantedOwner { get; init; }
 

@@ -3,11 +3,11 @@ namespace MemTrace;
 /// <summary>One pass over the gauges or the watched fields of a tree. One thread runs it.</summary>
 /// <param name="registrations">Those that the tree had when it began.</param>
 /// <param name="number">A reading that begins later has a higher one.</param>
-internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long number)
+internal sealed class Reading<TValue>(SampledRegistration<TValue>[] registrations, long number)
 {
     private volatile bool _isInFunction;
 
-    public Registration<TValue>[] Registrations => registrations;
+    public SampledRegistration<TValue>[] Registrations => registrations;
 
     public long Number => number;
 
@@ -23,8 +23,8 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
     /// <summary>The heap before its walks. Null for gauges.</summary>
     public HeapMark? Start { get; set; }
 
-    /// <inheritdoc cref="Registration{TValue}.Read"/>
-    public string? Call(Registration<TValue> registration, out object? owner, out TValue? value)
+    /// <inheritdoc cref="SampledRegistration{TValue}.Read"/>
+    public string? Call(SampledRegistration<TValue> registration, out object? owner, out TValue? value)
     {
         _isInFunction = true;
         string? failure = registration.Read(out owner, out value);
@@ -38,7 +38,7 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
         if (!_isInFunction)
             return;
 
-        foreach (Registration<TValue> registration in registrations)
+        foreach (SampledRegistration<TValue> registration in registrations)
             registration.MarkOverdue(number);
     }
 
@@ -54,7 +54,7 @@ internal sealed class Reading<TValue>(Registration<TValue>[] registrations, long
 
         for (int at = 0; at < samples.Length; at++)
             registrations[at].Publish(samples[at], number);
-        foreach (Registration<TValue> registration in registrations)
+        foreach (SampledRegistration<TValue> registration in registrations)
             registration.WakeWaiters();
     }
 }

@@ -6,7 +6,7 @@ internal sealed class RegistrationList<TValue>
     private const int MinCountToSweep = 1024;
 
     private readonly Lock _lock = new();
-    private readonly List<Registration<TValue>> _all = [];
+    private readonly List<SampledRegistration<TValue>> _all = [];
     private readonly HashSet<MemoryTrace> _nodes = [];
     private readonly OwnerIndex<TValue> _addedOnce = new();
 
@@ -19,7 +19,7 @@ internal sealed class RegistrationList<TValue>
     // Frees the handles of a tree that was dropped.
     ~RegistrationList()
     {
-        foreach (Registration<TValue> registration in _all)
+        foreach (SampledRegistration<TValue> registration in _all)
             registration.Dispose();
     }
 
@@ -57,20 +57,20 @@ internal sealed class RegistrationList<TValue>
         }
     }
 
-    public Registration<TValue>[] ToArray()
+    public SampledRegistration<TValue>[] ToArray()
     {
         lock (_lock)
             return [.. _all];
     }
 
     /// <summary>Those whose number is higher than this one, oldest first.</summary>
-    public List<Registration<TValue>> NewerThan(long number)
+    public List<SampledRegistration<TValue>> NewerThan(long number)
     {
         lock (_lock)
             return _all[(_all.FindLastIndex(one => one.Number <= number) + 1)..];
     }
 
-    public void Add(Registration<TValue> registration)
+    public void Add(SampledRegistration<TValue> registration)
     {
         lock (_lock)
             AddLocked(registration);
@@ -84,7 +84,7 @@ internal sealed class RegistrationList<TValue>
             if (_addedOnce.Contains(node, owner, kind))
                 return;
 
-            var registration = Registration<TValue>.Create(node, owner, function, kind);
+            var registration = SampledRegistration<TValue>.Create(node, owner, function, kind);
             AddLocked(registration);
             _addedOnce.Add(registration, owner);
         }
@@ -102,7 +102,7 @@ internal sealed class RegistrationList<TValue>
         lock (_lock)
         {
             _readings++;
-            foreach (Registration<TValue> registration in _all)
+            foreach (SampledRegistration<TValue> registration in _all)
                 registration.Publish(registration.Failed(reason), _readings);
         }
     }
@@ -114,7 +114,7 @@ internal sealed class RegistrationList<TValue>
             SweepLocked();
     }
 
-    private void AddLocked(Registration<TValue> registration)
+    private void AddLocked(SampledRegistration<TValue> registration)
     {
         // Owners can come and go much faster than the timer ticks.
         if (_all.Count >= _countToSweep)
@@ -135,7 +135,7 @@ internal sealed class RegistrationList<TValue>
         _addedOnce.RemoveEnded();
         _copyOfNodes = null;
         _nodes.Clear();
-        foreach (Registration<TValue> registration in _all)
+        foreach (SampledRegistration<TValue> registration in _all)
             _nodes.Add(registration.Node);
 
         if (_all.Capacity > 2 * _countToSweep)

@@ -33,7 +33,7 @@ internal abstract class Sampler<TValue> : ITimedSampler
 
     protected MemoryTrace Root { get; }
 
-    public IDisposable Add(Registration<TValue> registration)
+    public IDisposable Add(SampledRegistration<TValue> registration)
     {
         Registrations.Add(registration);
         Timer.EnsureRunning();
@@ -48,7 +48,7 @@ internal abstract class Sampler<TValue> : ITimedSampler
     }
 
     /// <summary>The registrations at a node and below, without the roots of <see cref="MemoryTrace.WatchAll"/>.</summary>
-    public IEnumerable<Registration<TValue>> Below(MemoryTrace node) =>
+    public IEnumerable<SampledRegistration<TValue>> Below(MemoryTrace node) =>
         Registrations.ToArray().Where(one => !one.IsRoot && node.Contains(one.Node));
 
     /// <summary>Why a registration of this very node is incomplete, or null.</summary>

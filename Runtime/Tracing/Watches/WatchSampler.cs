@@ -53,7 +53,7 @@ internal sealed class WatchSampler(MemoryTrace root, GaugeSampler gauges, Readin
     public HashSet<object> FindBuffers(Func<IRegistration, bool> includes)
     {
         HashSet<object> buffers = new(ReferenceEqualityComparer.Instance);
-        Registration<object?>[] watches = Array.FindAll(Registrations.ToArray(), watch =>
+        SampledRegistration<object?>[] watches = Array.FindAll(Registrations.ToArray(), watch =>
             watch.Kind == WatchKind.CountedCache || includes(watch)
         );
         var walk = new FieldWalk(new HeapWalker(Root.EnsureTree().WalkOptions), new OwnerTable()) { Buffers = buffers };
@@ -133,7 +133,7 @@ internal sealed class WatchSampler(MemoryTrace root, GaugeSampler gauges, Readin
     // The sample of a root is zero.
     private static Sample[] SampleFields(Reading<object?> reading, Func<WatchedField[], Sample[]> walk)
     {
-        Registration<object?>[] watches = reading.Registrations;
+        SampledRegistration<object?>[] watches = reading.Registrations;
         if (Array.TrueForAll(watches, static watch => watch.IsRoot))
             return new Sample[watches.Length];
 

@@ -2,17 +2,17 @@ namespace MemTrace;
 
 /// <summary>One gauge or watched field, with the bytes that it charges. Thread-safe, by the gate of its node's counter.</summary>
 /// <typeparam name="TValue">What the user's function returns.</typeparam>
-internal sealed class Registration<TValue> : IRegistration, IDisposable
+internal sealed class SampledRegistration<TValue> : IRegistration, IDisposable
 {
     private readonly MeasuredCounter _counter;
 
     // It has one of these two until it ends. The original's gate is entered inside this one's, and never around it.
     private WeakCall<TValue> _call;
-    private Registration<TValue>? _original;
+    private SampledRegistration<TValue>? _original;
     private Sample _charged;
     private long _newestReading;
 
-    private Registration(MemoryTrace node, WatchKind? kind) =>
+    private SampledRegistration(MemoryTrace node, WatchKind? kind) =>
         (Node, Kind, _counter) = (node, kind, node.EnsureHoldings().EnsureMeasured());
 
     public MemoryTrace Node { get; }
@@ -38,7 +38,7 @@ internal sealed class Registration<TValue> : IRegistration, IDisposable
 
     private bool IsActive => (_call.IsAllocated || _original is not null) && !Node.IsRemoved;
 
-    public static Registration<TValue> Create<TOwner>(
+    public static SampledRegistration<TValue> Create<TOwner>(
         MemoryTrace node,
         TOwner owner,
         Func<TOwner, TValue> function,
@@ -55,7 +55,7 @@ internal sealed class Registration<TValue> : IRegistration, IDisposable
         };
 
     /// <summary>A registration in another tree, which has this one's owner and function for as long as this one lasts.</summary>
-    public Registration<TValue> MirrorAt(MemoryTrace node) =>
+    public SampledRegistration<TValue> MirrorAt(MemoryTrace node) =>
         new(node, Kind)
         {
             _original = this,
