@@ -21,7 +21,7 @@ public sealed class CorrectedExampleTests
         // The cache still holds the payload, so only the copy's records belong in this node.
         Assert.InRange(run.Trace.PeakBytes, 1, ExampleRun.PayloadBytes / 10);
         Assert.Equal(0, run.Trace.TotalBytes);
-        Assert.Empty(run.Cache.OutstandingCopies());
+        Assert.Empty(run.Cache.Trace.FindLeaks().Copies);
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class CorrectedExampleTests
         );
 
         Assert.True(run.Trace.PeakBytes > ExampleRun.PayloadBytes);
-        Assert.Single(run.Cache.OutstandingCopies());
+        Assert.Single(run.Cache.Trace.FindLeaks().Copies);
     }
 
     [Fact]

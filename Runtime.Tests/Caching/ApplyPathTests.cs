@@ -88,16 +88,16 @@ public sealed class ApplyPathTests
     }
 
     [Fact]
-    public void CopyDroppedWithoutRelease_IsNamedWhenTheCacheIsDisposed()
+    public void CopyDroppedWithoutRelease_IsNamedAfterTheCacheIsDisposed()
     {
-        var named = new List<OutstandingCopy>();
-        var raft = new CacheScenario(new EntryCacheOptions { CopyOutstandingAtDispose = named.Add });
+        var raft = new CacheScenario();
         raft.Append(Entries(1, 4));
         raft.CopyAndReport(1, 3);
         raft.Cache.CopyRange(3, 5, filePath: "Apply.cs", lineNumber: 12);
 
         raft.Step(raft.Cache.Dispose);
 
+        var named = raft.Cache.Trace.FindLeaks().Copies;
         Assert.Equal(2, named.Count);
         Assert.Equal((1, 3, true), (named[0].FirstIndex, named[0].EndIndex, named[0].IsReported));
         Assert.EndsWith($"{nameof(CacheScenario)}.cs", named[0].FilePath);

@@ -40,7 +40,7 @@ public sealed class LogOperationTests
         Assert.Equal((11, 13), (copy.FirstIndex, copy.EndIndex));
         Assert.EndsWith(
             "LogOperationTests.cs",
-            Assert.Single(Cache.OutstandingCopies()).FilePath,
+            Assert.Single(Cache.Trace.FindLeaks().Copies).FilePath,
             StringComparison.Ordinal
         );
     }

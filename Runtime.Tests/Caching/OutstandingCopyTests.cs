@@ -15,7 +15,7 @@ public sealed class OutstandingCopyTests
         using var second = raft.Cache.CopyOf(Entries(8, 2), filePath: "Disk.cs", lineNumber: 40);
         using var third = raft.CopyAndReport(2, 4);
 
-        var listed = raft.Cache.OutstandingCopies();
+        var listed = raft.Cache.Trace.FindLeaks().Copies;
 
         Assert.Equal([(1, 3, false), (8, 10, false), (2, 4, true)], listed.Select(copy => (copy.FirstIndex, copy.EndIndex, copy.IsReported)));
         Assert.EndsWith($"{nameof(OutstandingCopyTests)}.cs", listed[0].FilePath);
@@ -23,7 +23,7 @@ public sealed class OutstandingCopyTests
         Assert.Equal("copy [8, 10), never reported, taken at Disk.cs:40", listed[1].ToString());
         Assert.All(listed, copy => Assert.Null(copy.Stack));
         first.Dispose();
-        Assert.Equal(2, raft.Cache.OutstandingCopies().Count);
+        Assert.Equal(2, raft.Cache.Trace.FindLeaks().Copies.Count);
     }
 
     [Fact]
@@ -33,11 +33,11 @@ public sealed class OutstandingCopyTests
         raft.Append(Entries(1, 4));
         var copy = TakeFromHere(raft.Cache);
 
-        var listed = Assert.Single(raft.Cache.OutstandingCopies());
+        var listed = Assert.Single(raft.Cache.Trace.FindLeaks().Copies);
         Assert.Contains(nameof(TakeFromHere), listed.Stack);
         Assert.EndsWith(listed.Stack!, listed.ToString());
         copy.Dispose();
-        Assert.Empty(raft.Cache.OutstandingCopies());
+        Assert.Empty(raft.Cache.Trace.FindLeaks().Copies);
     }
 
     private static int LineHere([CallerLineNumber] int line = 0) => line;

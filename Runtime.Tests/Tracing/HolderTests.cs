@@ -139,7 +139,7 @@ public sealed class HolderTests
         Assert.InRange(Allocated(() => Assert.Equal(Copies, _root.FindHolders()[0].Count)), 0, 100_000);
         Assert.InRange(Allocated(() => Assert.Equal(Copies, _root.FindLeaks().Sites[0].Copies)), 0, 18 * Copies);
         Assert.Equal(1 + 99_998 % 3, _root.FindLeaks().Copies[99_998].FirstIndex);
-        Assert.Throws<ArgumentOutOfRangeException>(() => cache.OutstandingCopies()[Copies]);
+        Assert.Throws<ArgumentOutOfRangeException>(() => cache.Trace.FindLeaks().Copies[Copies]);
     }
 
     [Fact]
@@ -162,7 +162,7 @@ public sealed class HolderTests
             if (seen is [])
             {
                 copies[..900].ForEach(one => one.Dispose());
-                Assert.Equal(100, cache.OutstandingCopies().Count);
+                Assert.Equal(100, cache.Trace.FindLeaks().Copies.Count);
             }
 
             seen.Add(copy.Origin.LineNumber);

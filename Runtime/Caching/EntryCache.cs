@@ -17,7 +17,6 @@ namespace MemTrace;
 public sealed class EntryCache : IDisposable
 {
     private readonly CopyLedger _ledger;
-    private readonly Action<OutstandingCopy>? _copyOutstandingAtDispose;
     private readonly bool _capturesStacks;
 
     // Written inside the gate when a call is done, and read without it.
@@ -35,7 +34,6 @@ public sealed class EntryCache : IDisposable
         ArgumentNullException.ThrowIfNull(trace);
         _ledger = new CopyLedger(trace, options?.MaxIdleBytes ?? EntryCacheOptions.DefaultMaxIdleBytes, options?.PayloadPolicy ?? PayloadPolicy.Share);
         _capturesStacks = options?.CapturesStacks ?? false;
-        _copyOutstandingAtDispose = options?.CopyOutstandingAtDispose;
     }
 
     /// <summary>The node that the cache charges to.</summary>
@@ -70,14 +68,6 @@ public sealed class EntryCache : IDisposable
 
     /// <summary>How many copies were reported that are not released. Safe from any thread.</summary>
     public int UnreleasedCopies => _ledger.UnreleasedCopies;
-
-    /// <summary>The copies that are outstanding, reported or not, and where they were taken; oldest first. Safe from any thread.</summary>
-    public IReadOnlyList<OutstandingCopy> OutstandingCopies()
-    {
-        var copies = new CopyListing();
-        _ledger.ReadCopies(new HoldingReader(TimeSpan.Zero, copies.Add));
-        return copies;
-    }
 
     /// <summary>
     /// Appends entries. Where they begin at or below an index that the cache holds, the entries from there on conflict and are
@@ -345,8 +335,8 @@ public sealed class EntryCache : IDisposable
     }
 
     /// <summary>
-    /// Drops all entries, persisted or not. What reported copies hold stays charged until they are released; all copies that are
-    /// outstanding are named to <see cref="EntryCacheOptions.CopyOutstandingAtDispose"/>. Further calls do nothing.
+    /// Drops all entries, persisted or not. What reported copies hold stays charged until they are released.
+    /// Further calls do nothing.
     /// </summary>
     public void Dispose()
     {
@@ -358,8 +348,6 @@ public sealed class EntryCache : IDisposable
         }
 
         Disposed?.Invoke(this);
-        if (_copyOutstandingAtDispose is null) return;
-        foreach (var copy in OutstandingCopies()) _copyOutstandingAtDispose(copy);
     }
 
     /// <summary>Raised once, outside of the gate, after <see cref="IsDisposed"/> has become true.</summary>
