@@ -134,7 +134,7 @@ public sealed partial class MemoryTrace
 
     private List<NodeHoldings> CollectHoldings(List<NodeHoldings> all)
     {
-        if (_own.Holdings is { } holdings)
+        if (_own.Claims is { } holdings)
             all.Add(holdings);
         foreach (MemoryTrace child in GetChildren())
             child.CollectHoldings(all);

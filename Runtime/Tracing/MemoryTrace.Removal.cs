@@ -92,7 +92,7 @@ public sealed partial class MemoryTrace
                 node._isRemoved = true;
                 Remember().Peak.Raise(node._remembered?.HighestBytes ?? 0);
                 Remember().Counts += node._remembered?.Counts ?? default;
-                if (node.Own.Holdings is { } holdings)
+                if (node.Own.Claims is { } holdings)
                     heir.Inherit(holdings);
             }
 
@@ -118,7 +118,7 @@ public sealed partial class MemoryTrace
         entered.Add(this);
         _gate.Enter();
         Own.Gate.Enter();
-        bool isEmpty = Own.Bytes == 0 && _charges is null && Own.Holdings?.WaitingRequests is null or 0;
+        bool isEmpty = Own.Bytes == 0 && _charges is null && Own.Claims?.WaitingRequests is null or 0;
         return isEmpty && (_children is null || _children.Values.All(child => child.EnterWhileEmpty(entered)));
     }
 }

@@ -130,7 +130,7 @@ public sealed partial class MemoryTrace
         return
         [
             .. samplers
-                .Nodes.Where(node => node.Own.Holdings!.Measured!.IsIncomplete && !node.IsRemoved && Contains(node))
+                .Nodes.Where(node => node.Own.Claims!.Measured!.IsIncomplete && !node.IsRemoved && Contains(node))
                 .OrderBy(node => node.Number),
         ];
     }

@@ -10,7 +10,8 @@ internal struct OwnCounter(Quota[] quotas)
     public Gate Gate;
 
     /// <summary>Null until the node has its first reservation, pool, gauge or watched field.</summary>
-    public NodeHoldings? Holdings;
+    /// <remarks><c>memtrace measure</c> reads it by this name, in programs with any version of this package.</remarks>
+    public NodeHoldings? Claims;
 
     private long _added;
     private int _subtractions;
@@ -18,7 +19,7 @@ internal struct OwnCounter(Quota[] quotas)
 
     public long Added => Volatile.Read(ref _added);
 
-    public long Bytes => Holdings is { } holdings ? Saturating.Add(Added, holdings.Bytes) : Added;
+    public long Bytes => Claims is { } holdings ? Saturating.Add(Added, holdings.Bytes) : Added;
 
     /// <summary>The quotas of this node and of the nodes above, innermost first.</summary>
     public readonly Quota[] Quotas => _quotas;
@@ -48,7 +49,7 @@ internal struct OwnCounter(Quota[] quotas)
     public long ReadLimitedBytes()
     {
         Gate.Enter();
-        long bytes = Bytes - (Holdings?.ExemptBytes ?? 0) - (Holdings?.Measured?.ExemptBytes ?? 0);
+        long bytes = Bytes - (Claims?.ExemptBytes ?? 0) - (Claims?.Measured?.ExemptBytes ?? 0);
         Gate.Exit();
         return bytes;
     }
@@ -62,10 +63,10 @@ internal struct OwnCounter(Quota[] quotas)
     {
         _quotas = quotas;
         quota.Counter.Add(_added);
-        quota.Counter.Add(Holdings?.ReservedBytes ?? 0);
-        quota.Counter.Add(Holdings is null ? 0 : Holdings.RentedBytes - Holdings.ExemptBytes);
-        quota.AddExempt(Holdings?.ExemptBytes ?? 0);
-        if (Holdings?.Measured is { } measured)
+        quota.Counter.Add(Claims?.ReservedBytes ?? 0);
+        quota.Counter.Add(Claims is null ? 0 : Claims.RentedBytes - Claims.ExemptBytes);
+        quota.AddExempt(Claims?.ExemptBytes ?? 0);
+        if (Claims?.Measured is { } measured)
         {
             quota.Counter.Add(measured.Bytes - measured.ExemptBytes);
             quota.AddExempt(measured.ExemptBytes);

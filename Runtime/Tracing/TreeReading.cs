@@ -62,7 +62,7 @@ internal sealed class TreeReading
         {
             trace.Own.Gate.Enter();
             _addedBytes = trace.Own.Bytes;
-            if (trace.Own.Holdings?.Measured is { } measured) _measured = (measured.Bytes, measured.IsIncomplete);
+            if (trace.Own.Claims?.Measured is { } measured) _measured = (measured.Bytes, measured.IsIncomplete);
             trace.Own.Gate.Exit();
             foreach (var one in charges) _parts += one.Read();
             foreach (var child in children) child.Read();

@@ -68,7 +68,7 @@ internal sealed class MeasuredLimits(
         long underBudget = 0;
         foreach (MemoryTrace node in Samplers().SelectMany(samplers => samplers.Nodes))
         {
-            if (node.Own.Holdings!.ReadLimitedMeasuredBytes() is not (> 0 and long bytes))
+            if (node.Own.Claims!.ReadLimitedMeasuredBytes() is not (> 0 and long bytes))
                 continue;
 
             foreach (Quota quota in node.Own.Quotas)
