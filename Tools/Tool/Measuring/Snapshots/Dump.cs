@@ -23,7 +23,7 @@ internal sealed class Dump : IDisposable
     public Dump(string path, string title, string? runtimeFolder = null, bool deletesOnClose = false)
     {
         _title = title;
-        if (InputFile.Read(path, file => CoreFile.IsCutOff(File.OpenRead(file))))
+        if (InputFile.Read(path, file => ElfFile.IsCutOff(File.OpenRead(file))))
             throw Refusal("is cut off. The disk may have been full, or a copy may have stopped early.");
         _target = Guard($"is no memory dump. A .gcdump or a trace has too little. {HowToDump}", () =>
             Open(path, deletesOnClose)

@@ -14,9 +14,6 @@ internal static class NativeReader
     public const string SingleFileRefusal =
         "has its runtime in the program's own file. A self-contained single file or a Native AOT program cannot be measured. Publish it without PublishSingleFile and PublishAot.";
 
-    /// <summary>A linker writes the build id just after the file's header.</summary>
-    private const int HeaderBytes = 8192;
-
     public static string RuntimeFile { get; } = IPlatform.Current.LibraryFile("coreclr");
 
     /// <param name="runtime">The runtime in the dump.</param>
@@ -53,7 +50,6 @@ internal static class NativeReader
                     == new Version(file.FileMajorPart, file.FileMinorPart, file.FileBuildPart, file.FilePrivatePart);
         }
 
-        using var reader = new BinaryReader(File.OpenRead(path));
-        return reader.ReadBytes(HeaderBytes).AsSpan().IndexOf(runtime.BuildId.AsSpan()) >= 0;
+        return IPlatform.Current.HasBuildId(path, runtime.BuildId.AsSpan());
     }
 }

@@ -17,6 +17,9 @@ internal interface IPlatform
     /// <summary>The name of a native library's file.</summary>
     string LibraryFile(string name);
 
+    /// <summary>Whether the linker gave a native library this id.</summary>
+    bool HasBuildId(string library, ReadOnlySpan<byte> id) => false;
+
     bool BelongsToOtherUser(int processId) => false;
 
     /// <summary><c>Server</c> for <c>dotnet Server.dll</c>. Null if it is not known.</summary>

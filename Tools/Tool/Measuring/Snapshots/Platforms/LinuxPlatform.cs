@@ -12,6 +12,9 @@ internal sealed class LinuxPlatform : IPlatform
 
     public string LibraryFile(string name) => $"lib{name}.so";
 
+    public bool HasBuildId(string library, ReadOnlySpan<byte> id) =>
+        id.SequenceEqual(ElfFile.BuildIdOf(File.OpenRead(library)));
+
     public bool BelongsToOtherUser(int processId) => UserOf(processId) != UserOf(Environment.ProcessId);
 
     public string? AssemblyOf(int processId) =>
