@@ -8,7 +8,7 @@ internal sealed class LoadArguments
 {
     private readonly Argument<string> _path = new("path")
     {
-        Description = "A solution, a solution filter, a project, or a folder that has one.",
+        Description = "A solution, a solution filter, a project, a folder that has one, or a file-based app.",
         DefaultValueFactory = _ => ".",
     };
     private readonly Option<string[]> _projects = new("--project")

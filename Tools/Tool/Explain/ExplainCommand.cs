@@ -71,7 +71,10 @@ internal static class ExplainCommand
         AddedSettings settings,
         LoadOptions options
     ) =>
-        Directory.Exists(path) || InputFile.IsProject(path) || InputFile.IsSolution(path)
+        Directory.Exists(path)
+        || InputFile.IsProject(path)
+        || InputFile.IsSolution(path)
+        || SingleFile.HasDirectives(path)
             ? ProjectLoader.LoadAsync(path, settings, options)
             : new[] { SingleFile.Load(path, settings) }.ToAsyncEnumerable();
 

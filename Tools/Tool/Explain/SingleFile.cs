@@ -10,6 +10,13 @@ internal static class SingleFile
 {
     private const string ImplicitUsings = ProjectText.ImplicitUsings + "\nglobal using MemTrace;";
 
+    /// <summary>Whether it has the <c>#:</c> or <c>#!</c> lines of a file-based app, which only the SDK can apply.</summary>
+    /// <exception cref="BadInputException">The file cannot be read.</exception>
+    public static bool HasDirectives(string path) =>
+        SyntaxFactory
+            .ParseLeadingTrivia(InputFile.Read(path))
+            .Any(line => line.Kind() is SyntaxKind.IgnoredDirectiveTrivia or SyntaxKind.ShebangDirectiveTrivia);
+
     /// <exception cref="BadInputException">The file cannot be read, or does not compile.</exception>
     public static LoadedProject Load(string path, AddedSettings settings)
     {

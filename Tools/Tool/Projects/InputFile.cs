@@ -34,18 +34,21 @@ internal static class InputFile
 
     public static bool IsProject(string path) => Path.GetExtension(path).ToLowerInvariant() is ".csproj";
 
+    /// <summary>The SDK builds a C# file as a file-based app, with a project that it makes from the file's <c>#:</c> lines.</summary>
+    public static bool IsApp(string path) => Path.GetExtension(path).ToLowerInvariant() is ".cs";
+
     public static bool IsSolution(string path) =>
         Path.GetExtension(path).ToLowerInvariant() is ".sln" or ".slnx" or ".slnf";
 
-    /// <summary>The full path of a solution or project. A folder stands for its only solution, or else its only filter or project.</summary>
+    /// <summary>The full path of a solution, a project or a file-based app. A folder stands for its only solution, or else its only filter or project.</summary>
     /// <exception cref="BadInputException">There is none, or more than one.</exception>
     public static string FindSolutionOrProject(string path)
     {
         if (File.Exists(path))
         {
-            return IsSolution(path) || IsProject(path)
+            return IsSolution(path) || IsProject(path) || IsApp(path)
                 ? Path.GetFullPath(path)
-                : throw new BadInputException($"'{path}' is not a solution or a C# project.");
+                : throw new BadInputException($"'{path}' is not a solution, a C# project or a C# file.");
         }
 
         if (!Directory.Exists(path))

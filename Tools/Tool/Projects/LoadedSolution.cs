@@ -109,7 +109,7 @@ internal sealed class LoadedSolution : IDisposable
         var selected = all.FindAll(project => names.Count == 0 || names.Any(name => HasName(project, name)));
         foreach (var project in selected)
         {
-            if (!InputFile.IsProject(project.Path))
+            if (!InputFile.IsProject(project.Path) && !InputFile.IsApp(project.Path))
                 project.SkipReason = "it is not a C# project";
             else if (!System.IO.File.Exists(project.Path))
                 project.Problems.Add(new("there is no project file", [project.Path]));

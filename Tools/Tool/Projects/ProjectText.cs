@@ -43,7 +43,9 @@ internal static class ProjectText
 
     private static Project WithFiles(Project project, XElement content, string folder)
     {
-        var listed = ItemsOf(content, "Compile", folder).ToList();
+        List<string> listed = InputFile.IsApp(project.FilePath!)
+            ? [project.FilePath!]
+            : [.. ItemsOf(content, "Compile", folder)];
         var usesSdk = content.Attribute("Sdk") is not null;
         foreach (var file in usesSdk || listed.Count == 0 ? listed.Union(SourcesIn(folder)) : listed)
             project = project.AddDocument(Path.GetFileName(file), TextOf(file), filePath: file).Project;

@@ -29,7 +29,7 @@ internal sealed record SolutionFile(string Path, string? Solution, IReadOnlyList
     public static async Task<SolutionFile> ReadAsync(string path)
     {
         var file = InputFile.FindSolutionOrProject(path);
-        if (InputFile.IsProject(file))
+        if (!InputFile.IsSolution(file))
             return new(file, null, [file]);
 
         try

@@ -32,7 +32,7 @@ internal sealed record SanitizedRun(int? ExitCode, IReadOnlyList<SanitizerReport
         List<string> all =
         [
             .. sdk.UsesTestingPlatform
-                ? [InputFile.IsProject(path) ? "--project" : "--solution"]
+                ? [InputFile.IsSolution(path) ? "--solution" : "--project"]
                 : Array.Empty<string>(),
             path,
             "--no-restore",
