@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 
@@ -99,9 +100,7 @@ public sealed class InstalledTestRunTests(InstalledTool tool)
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows cannot send a signal to one process.");
 
         // SIGINT has the same handler, but a test run in the background of a shell ignores it.
-        var exitCode = await StopDuringTestAsync("Stopped", process =>
-            Process.Start("sh", ["-c", $"kill -TERM {process.Id}"]).Dispose()
-        );
+        var exitCode = await StopDuringTestAsync("Stopped", process => process.Signal(PosixSignal.SIGTERM));
 
         Assert.Equal(143, exitCode);
         Assert.Empty(InstrumentedFiles("Stopped"));

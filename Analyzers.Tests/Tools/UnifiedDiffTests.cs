@@ -43,11 +43,16 @@ public sealed class UnifiedDiffTests
 
         File.WriteAllText(Path.Combine(folder.Path, "patch"), patch.ToString());
         string[] arguments = ["-c", "core.autocrlf=false", "apply", "--whitespace=nowarn", "patch"];
-        using var git = Process.Start(
-            new ProcessStartInfo("git", arguments) { WorkingDirectory = folder.Path, RedirectStandardError = true }
-        )!;
+        var git = Process.RunAndCaptureText(
+            new ProcessStartInfo("git", arguments)
+            {
+                WorkingDirectory = folder.Path,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        );
 
-        Assert.Equal("", git.StandardError.ReadToEnd());
+        Assert.Equal("", git.StandardError);
         Assert.All(expected, file => Assert.Equal(Encoding.UTF8.GetBytes(file.Value), File.ReadAllBytes(file.Key)));
     }
 }

@@ -62,15 +62,17 @@ internal static class DotNet
 
         StringBuilder output = new();
         using Process process = new() { StartInfo = start };
-        process.OutputDataReceived += (_, line) => Append(output, line.Data, lineWritten);
-        process.ErrorDataReceived += (_, line) => Append(output, line.Data, lineWritten);
         process.Start();
         started?.Invoke(process);
         process.StandardInput.Close();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
         try
         {
+            await foreach (ProcessOutputLine line in process.ReadAllLinesAsync(cancellationToken))
+            {
+                output.AppendLine(line.Content);
+                lineWritten?.Invoke(line.Content);
+            }
+
             await process.WaitForExitAsync(cancellationToken);
         }
         catch (OperationCanceledException)
@@ -79,10 +81,7 @@ internal static class DotNet
             throw;
         }
 
-        lock (output)
-        {
-            return new DotNetResult(process.ExitCode, output.ToString());
-        }
+        return new DotNetResult(process.ExitCode, output.ToString());
     }
 
     private static bool IsOfThisBuild(string name) =>
@@ -90,19 +89,4 @@ internal static class DotNet
         name.StartsWith("MemTrace", StringComparison.OrdinalIgnoreCase) ||
         name.StartsWith("TESTINGPLATFORM", StringComparison.OrdinalIgnoreCase) ||
         name is "CI" or "Configuration" or "Platform" or "DOTNET_ReadyToRun";
-
-    private static void Append(StringBuilder output, string? line, Action<string>? lineWritten)
-    {
-        if (line is null)
-        {
-            return;
-        }
-
-        lock (output)
-        {
-            output.AppendLine(line);
-        }
-
-        lineWritten?.Invoke(line);
-    }
 }

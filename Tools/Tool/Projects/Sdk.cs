@@ -153,9 +153,6 @@ internal sealed partial class Sdk : IDisposable
             Environment = { ["MSBUILDDISABLENODEREUSE"] = "1", ["DOTNET_NOLOGO"] = "1" },
         };
         using var process = new Process { StartInfo = start };
-        var gate = new Lock();
-        process.OutputDataReceived += Forward;
-        process.ErrorDataReceived += Forward;
         try
         {
             process.Start();
@@ -168,19 +165,10 @@ internal sealed partial class Sdk : IDisposable
         }
 
         using var stop = new Cleanup(() => Stop(process));
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        await foreach (var line in process.ReadAllLinesAsync())
+            onLine(line.Content);
         await process.WaitForExitAsync();
         return process.ExitCode;
-
-        void Forward(object sender, DataReceivedEventArgs line)
-        {
-            lock (gate)
-            {
-                if (line.Data is not null)
-                    onLine(line.Data);
-            }
-        }
     }
 
     /// <summary>A build that went on would write to folders that are about to be deleted.</summary>

@@ -28,7 +28,7 @@ internal sealed record RunningProgram(
     {
         try
         {
-            using var process = Process.GetProcessById(id);
+            using var process = Process.TryGetProcessById(id, out var found) ? found : throw Missing();
             if (IPlatform.Current.BelongsToOtherUser(id))
                 throw new BadInputException($"Process {id} belongs to another user. Run the command as that user.");
             var folder = RuntimeFolderOf(process);
@@ -53,14 +53,17 @@ internal sealed record RunningProgram(
                 Name = process.ProcessName,
             };
         }
-        catch (Exception failure) when (failure is ArgumentException or InvalidOperationException or IOException)
+        catch (Exception failure) when (failure is InvalidOperationException or IOException)
         {
-            throw new BadInputException($"No process has the id {id}.");
+            // It has ended meanwhile.
+            throw Missing();
         }
         catch (Exception failure) when (failure is Win32Exception or UnauthorizedAccessException)
         {
             throw new BadInputException($"Cannot read process {id}. {Words.Printable(failure.Message)}");
         }
+
+        BadInputException Missing() => new($"No process has the id {id}.");
     }
 
     /// <param name="name">That of the process, or of the assembly in <c>dotnet Server.dll</c>.</param>
