@@ -78,11 +78,14 @@ public sealed partial class GuideTests(InstalledTool tool)
     [Fact]
     public void EachGateAndInstallation_HasTheTestedCommand()
     {
-        // ReadmeInstall runs that block.
-        Assert.Equal(
-            CodeBlock.Under("docs/reference/install.md", "Pack and install")[0],
-            $"{Lines(Block(AddingPackage))[0]}\n{Lines(Block(SettingUp))[0]}\n"
+        // ReadmeInstall packs with the installation page's command, and a test runs the README's other two.
+        var (pack, dnx) = (
+            Lines(Block(AddingPackage))[0],
+            Lines(Readme(SettingUpInReadme))[1].Replace(" init --install", "")
         );
+        Assert.StartsWith($"{pack}\n", CodeBlock.Under("docs/reference/install.md", "Pack and install")[0]);
+        Assert.Equal($"{pack}\n{dnx} init --install\n{Gate}\n", Readme(SettingUpInReadme));
+        Assert.Equal($"memtrace() {{ {dnx} \"$@\"; }}\nmemtrace init --install\n", Block(SettingUp));
         Assert.Equal(Gate, Block(Naming, 2).Trim());
         Assert.Equal(Gate, Block(Planting, 1).Trim());
         Assert.Contains($"- run: {Gate}\n", Block("Run the gate in CI"));

@@ -23,7 +23,7 @@ internal static class Program
 
         // A RootCommand would take the name of the assembly.
         var root = new Command(
-            "memtrace",
+            ToolCommand.Name,
             "Finds cached bytes that your code keeps and never counts. It also checks byte counters and pooled buffers."
         )
         {

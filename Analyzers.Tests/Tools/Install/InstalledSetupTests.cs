@@ -18,7 +18,7 @@ public sealed class InstalledSetupTests(InstalledTool tool)
         WriteSolutionWithEveryLayout();
         await GitAsync("init");
         await GitAsync("add", ".");
-        string[] install = ["init", Folder, "--install", "--source", tool.Feed.Folder];
+        string[] install = ["init", Folder, "--install"];
 
         Assert.Contains("+  <Import Project=", await tool.MemTraceAsync(0, [.. install, "--dry-run"]));
         Assert.False(File.Exists(tool.PathOf($"{Folder}/MemTrace.Packages.targets")));
@@ -118,7 +118,7 @@ public sealed class InstalledSetupTests(InstalledTool tool)
     }
 
     [Fact]
-    public async Task WithoutASourceForThePackage_NothingIsChanged()
+    public async Task OwnSourceThatLacksThePackage_ChangesNothing()
     {
         // The package cache of the fixture may have the package already.
         tool.WriteProject("Unreachable", "<RestorePackagesPath>obj/packages</RestorePackagesPath>");
@@ -127,12 +127,22 @@ public sealed class InstalledSetupTests(InstalledTool tool)
             "Unreachable/nuget.config",
             "<configuration><packageSources><clear /></packageSources></configuration>"
         );
+        tool.Write(
+            "Unreachable/MemTrace.Packages.targets",
+            """
+            <Project>
+              <PropertyGroup><MemTracePackageVersion>1.0.0</MemTracePackageVersion></PropertyGroup>
+              <ItemGroup><PackageReference Include="MemTrace" Version="$(MemTracePackageVersion)" /></ItemGroup>
+            </Project>
+            """
+        );
         var before = Files();
 
         var output = await tool.MemTraceAsync(2, "init", "Unreachable", "--install");
 
         Assert.Matches("(?s)Nothing was changed.*error NU.*add --source", output);
         Assert.Equal(before, Files());
+        Assert.False(Directory.Exists(tool.PathOf("Unreachable/memtrace-feed")));
 
         string[] Files() => [.. Directory.GetFiles(tool.PathOf("Unreachable")).Order().Select(File.ReadAllText)];
     }
@@ -213,10 +223,8 @@ public sealed class InstalledSetupTests(InstalledTool tool)
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        using var git = Process.Start(start)!;
-        var output = await Task.WhenAll(git.StandardOutput.ReadToEndAsync(), git.StandardError.ReadToEndAsync());
-        await git.WaitForExitAsync();
-        Assert.True(git.ExitCode == 0, string.Concat(output));
-        return output[0];
+        var git = await Process.RunAndCaptureTextAsync(start, TestContext.Current.CancellationToken);
+        Assert.True(git.ExitStatus.ExitCode == 0, git.StandardOutput + git.StandardError);
+        return git.StandardOutput;
     }
 }

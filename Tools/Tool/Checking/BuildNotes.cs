@@ -12,7 +12,7 @@ internal static class BuildNotes
         if (NamesOf(options => ProjectSettings.HasPackage(options) == false) is [_, ..] lacking)
             yield return isInstalled
                 ? $"No build checks these projects, because they lack the package MemTrace.Analyzers: {lacking}."
-                : "No project has the package MemTrace, so no build checks anything. Run 'memtrace init --install' to add it.";
+                : $"No project has the package MemTrace, so no build checks anything. Run '{ToolCommand.Start} init --install' to add it.";
         if (NamesOf(ProjectSettings.TurnsAnalyzersOff) is [_, ..] turnedOff)
             yield return $"These projects turn analyzers off, so a build checks them only with -p:RunAnalyzers=true: {turnedOff}.";
         if (NamesOf(ProjectSettings.HidesWarnings) is [_, ..] silent)

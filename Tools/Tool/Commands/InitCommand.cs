@@ -17,7 +17,7 @@ internal sealed class InitCommand : Command, IHasHelp
     );
     private readonly Option<string> _source = new("--source")
     {
-        Description = "With --install, copy the packages from this folder into the repository.",
+        Description = "With --install, copy the packages from this folder in place of the tool's own.",
         HelpName = "FOLDER",
     };
     private readonly FlagOption _dryRun = new("--dry-run", "Print the changes, and write no file.");
@@ -35,7 +35,7 @@ internal sealed class InitCommand : Command, IHasHelp
         SetAction((parsed, _) => terminal.RunAsync(() => RunAsync(parsed)));
     }
 
-    public string[] Examples => ["memtrace init --install --source ~/memtrace-feed", "memtrace init --dry-run"];
+    public string[] Examples => ["memtrace init --install", "memtrace init --dry-run"];
 
     public (string Success, string? Findings, string NotChecked) ExitCodes =>
         ("Success.", "--install has found no cache to check.", "An argument is wrong, or a project does not load.");
@@ -45,10 +45,14 @@ internal sealed class InitCommand : Command, IHasHelp
         var installs = parsed.GetValue(_install);
         if (!installs && parsed.GetValue(_source) is not null)
             throw new BadInputException("--source needs --install.");
-        var feed = parsed.GetValue(_source) is { } source ? FeedFolder.From(source) : null;
+        var named = parsed.GetValue(_source) is { } source ? FeedFolder.From(source) : null;
+        if (installs && InputFile.IsApp(_load.PathOf(parsed)))
+            throw new BadInputException(
+                $"--install needs a project. In a file-based app, add the line '#:package {ToolPackages.Runtime}@{ToolPackages.Version}'."
+            );
 
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
-        using var solution = await OpenAsync(parsed, options, feed);
+        using var solution = await OpenAsync(parsed, options, named);
         var compiled = await CompiledSolution.OfAsync(
             solution,
             new(checksPools: false, []),
@@ -64,25 +68,27 @@ internal sealed class InitCommand : Command, IHasHelp
         var plan = new InitPlan(compiled.Targets, parsed.GetValue(_exact));
         _terminal.HideProgress();
         return installs
-            ? await InstallAsync(parsed, solution, compiled, plan, feed)
+            ? await InstallAsync(parsed, solution, compiled, plan, named)
             : Annotate(parsed, solution.File.Folder, compiled, plan);
     }
 
     /// <summary>A project that references MemTrace already may restore only once the feed is a source. The plan adds that source for good.</summary>
-    private async Task<LoadedSolution> OpenAsync(ParseResult parsed, LoadOptions options, FeedFolder? feed)
+    private async Task<LoadedSolution> OpenAsync(ParseResult parsed, LoadOptions options, FeedFolder? named)
     {
         var path = _load.PathOf(parsed);
         var solution = await LoadedSolution.OpenAsync(path, options);
-        if (feed is null || !options.Restores || solution.Projects.All(project => project.Problems is []))
+        if (!parsed.GetValue(_install) || !options.Restores || solution.Projects.All(project => project.Problems is []))
             return solution;
 
         InstallLayout layout;
         using (solution)
             layout = InstallLayout.Of(solution.File.Folder, solution.ProjectFiles);
+        if ((named ?? FeedFolder.OfTool(layout)) is not { } feed)
+            return await LoadedSolution.OpenAsync(path, options);
         if (parsed.GetValue(_dryRun))
         {
             Dictionary<string, string> properties = new(options.Properties);
-            properties.TryAdd("RestoreAdditionalProjectSources", Path.GetFullPath(parsed.GetRequiredValue(_source)));
+            properties.TryAdd("RestoreAdditionalProjectSources", feed.Source);
             return await LoadedSolution.OpenAsync(path, options with { Properties = properties });
         }
 
@@ -112,11 +118,13 @@ internal sealed class InitCommand : Command, IHasHelp
         LoadedSolution solution,
         CompiledSolution compiled,
         InitPlan plan,
-        FeedFolder? feed
+        FeedFolder? named
     )
     {
         var (isDryRun, folder) = (parsed.GetValue(_dryRun), solution.File.Folder);
-        var install = new InstallPlan(InstallLayout.Of(folder, solution.ProjectFiles), compiled.Targets, plan, feed);
+        var layout = InstallLayout.Of(folder, solution.ProjectFiles);
+        var feed = named ?? FeedFolder.OfTool(layout);
+        var install = new InstallPlan(layout, compiled.Targets, plan, feed);
         if (!isDryRun && await install.ApplyAsync(solution.RestoreAgainAsync) is [_, ..] problems)
         {
             // The failed restore has left its errors in 'obj', where an editor would show them.

@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Reports;
 
 namespace MemTrace.Tool.Fixing;
@@ -12,7 +13,7 @@ internal static class FixReport
         {
             output.WriteLine(Words.Printable(subject));
             foreach (var line in $"Not fixed: {reason}".Split('\n'))
-                output.WriteLine($"  {Words.Printable(line)}");
+                output.WriteLine($"  {WithRunnableCommand(line)}");
             output.WriteLine();
         }
 
@@ -31,7 +32,7 @@ internal static class FixReport
         if (result.LeftHolders is null)
             output.WriteLine($"{Words.Count(result.WarningsBefore, "warning")} before, {result.Left.Count} left.");
         foreach (var note in result.Notes)
-            output.WriteLine(Words.Printable(note));
+            output.WriteLine(WithRunnableCommand(note));
         report.PrintNotes(result.Check);
         if (result.Check.Scope is { } scope)
             output.WriteLine(scope.Summary);
@@ -42,4 +43,10 @@ internal static class FixReport
                     + "MemoryTrace.WatchAll can add the rest that your objects keep."
             );
     }
+
+    /// <summary>The fixes also run in editors, so they name the installed tool.</summary>
+    private static string WithRunnableCommand(string line) =>
+        Words.Printable(
+            line.Replace(RuntimePackage.InstallCommand, $"{ToolCommand.Start} init --install", StringComparison.Ordinal)
+        );
 }

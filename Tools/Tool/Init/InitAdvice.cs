@@ -26,7 +26,7 @@ internal static class InitAdvice
             .ToList();
         var more = names.Count > MaxCandidates ? $" and {names.Count - MaxCandidates} more" : "";
         return names.Count > 0
-                ? $"These look like caches or byte counters: {string.Join(", ", names.Take(MaxCandidates))}{more}. Run 'memtrace init' to annotate them."
+                ? $"These look like caches or byte counters: {string.Join(", ", names.Take(MaxCandidates))}{more}. Run '{ToolCommand.Start} init' to annotate them."
             : plan.HasEarlierLines
                 ? $"The lines in {FileAddition.FileName} are comments, or no project reads them. Enable the lines for your caches."
             : $"'memtrace init' finds no cache class here. {HowToAnnotate}";
@@ -55,12 +55,12 @@ internal static class InitAdvice
     /// <param name="isDryRun">The lines are still to be written.</param>
     public static IEnumerable<string> NextCommands(InitPlan plan, IEnumerable<string> load, bool isDryRun)
     {
-        var code = Arguments(load);
+        var code = ToolCommand.Arguments(load);
         List<(string Command, string Purpose)> steps = plan.HasCacheToCheck
             ?
             [
                 ($"map{code}", "See where the cached bytes end up."),
-                ($"fix{code}", "Count them. First add the package MemTrace with 'memtrace init --install'."),
+                ($"fix{code}", "Count them. First add the package MemTrace with 'init --install'."),
                 ($"check{code} --write-baseline", "Accept the other warnings for now."),
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
@@ -72,14 +72,15 @@ internal static class InitAdvice
         return lines;
     }
 
-    /// <summary>The words as a shell takes them, each after a space.</summary>
-    public static string Arguments(IEnumerable<string> words) =>
-        string.Concat(words.Select(word => $" {Quoted(word)}"));
-
     public static List<string> Steps(IReadOnlyList<(string Command, string Purpose)> steps)
     {
         var width = steps.Max(step => step.Command.Length);
-        return ["", "Next:", .. steps.Select(step => $"  memtrace {step.Command.PadRight(width)}  # {step.Purpose}")];
+        return
+        [
+            "",
+            "Next:",
+            .. steps.Select(step => $"  {ToolCommand.Start} {step.Command.PadRight(width)}  # {step.Purpose}"),
+        ];
     }
 
     private static string Summary(InitPlan plan, bool isDryRun)
@@ -94,10 +95,4 @@ internal static class InitAdvice
             _ => $"{added}, and {Words.Count(unsure, "unsure line")} in comments. To enable one, remove its '# '.",
         };
     }
-
-    /// <summary>Double quotes work in every shell. Only single quotes keep a variable or a command from being expanded.</summary>
-    private static string Quoted(string word) =>
-        word.All(letter => char.IsLetterOrDigit(letter) || @"-_./\:=".Contains(letter)) ? word
-        : word.Any("$`\"!".Contains) ? $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"
-        : $"\"{word}\"";
 }

@@ -10,7 +10,20 @@ internal sealed class FeedFolder
 
     private readonly List<(string Name, byte[] Content)> _packages = [];
 
-    private FeedFolder() { }
+    private FeedFolder(string source) => Source = source;
+
+    /// <summary>The full path of the folder from which the packages are copied.</summary>
+    public string Source { get; }
+
+    /// <summary>The packages that the packed tool carries. Null if the solution has MemTrace from a source of its own, or the tool is not packed.</summary>
+    public static FeedFolder? OfTool(InstallLayout layout)
+    {
+        var source = Path.Combine(AppContext.BaseDirectory, "packages");
+        var hasOwnSource =
+            File.Exists(Path.Combine(layout.Root, BuildFiles.PackagesFile))
+            && !Directory.Exists(Path.Combine(layout.Root, Name));
+        return Directory.Exists(source) && !hasOwnSource ? From(source) : null;
+    }
 
     /// <param name="source">The folder that has the packages.</param>
     /// <exception cref="BadInputException">It lacks a package that every build needs.</exception>
@@ -19,7 +32,7 @@ internal sealed class FeedFolder
         if (!Directory.Exists(source))
             throw new BadInputException($"--source needs a folder of packages, and '{source}' is not a folder.");
 
-        var feed = new FeedFolder();
+        var feed = new FeedFolder(Path.GetFullPath(source));
         foreach (var package in (string[])[ToolPackages.Runtime, ToolPackages.Analyzers, ToolPackages.Hosting])
         {
             var name = ToolPackages.FileNameOf(package);
@@ -27,7 +40,7 @@ internal sealed class FeedFolder
                 feed._packages.Add((name, InputFile.ReadBytes(file)));
             else if (package != ToolPackages.Hosting)
                 throw new BadInputException(
-                    $"'{source}' has no {name}. Name the folder from which you installed this version of the tool."
+                    $"'{source}' has no {name}. Name a folder that has this version, or leave out --source."
                 );
         }
 

@@ -29,7 +29,7 @@ internal static class InstallAdvice
     /// <param name="load">The arguments that have selected the code.</param>
     public static IEnumerable<string> NextCommands(IEnumerable<string> load)
     {
-        var code = InitAdvice.Arguments(load);
+        var code = ToolCommand.Arguments(load);
         return
         [
             .. InitAdvice.Steps([
@@ -50,8 +50,8 @@ internal static class InstallAdvice
             "No cache is annotated, so the gate would check nothing.",
             plan.Lenders.Count > 0
                 ? $"These look like caches: {string.Join(", ", plan.Lenders)}. Enable their lines in {FileAddition.FileName}."
-                : "'memtrace map' lists the collections of buffers. Look for your cache there, and add its line.",
-            "Then run 'memtrace init --install' again.",
+                : $"'{ToolCommand.Start} map' lists the collections of buffers. Look for your cache there, and add its line.",
+            $"Then run '{ToolCommand.Start} init --install' again.",
         ];
 
     public static string FailedRestore(IEnumerable<ProjectProblem> problems, string folder, bool hasSource)

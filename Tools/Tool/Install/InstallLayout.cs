@@ -22,7 +22,7 @@ internal sealed record InstallLayout(string Root, string Repository, IReadOnlyLi
         if (projects.Find(project => !Folders.Contains(repository, project)) is { } outside)
             throw new BadInputException(
                 $"'{outside}' is outside of '{repository}'. --install changes only files in the Git repository, or else in the solution's folder. "
-                    + "Name a solution that is above its projects, or add the package yourself and run 'memtrace init'."
+                    + "Name a solution that is above its projects, or add the package yourself and leave out --install."
             );
 
         var root = Folders

@@ -22,7 +22,7 @@ internal sealed class InstallPlan
         (_layout, _lines) = (layout, lines);
         if (layout.Projects.FirstOrDefault(IsOfClone) is { } clone)
             throw new BadInputException(
-                $"The solution gets MemTrace from '{clone}', and the package would add it twice. Run 'memtrace init' without --install."
+                $"The solution gets MemTrace from '{clone}', and the package would add it twice. Leave out --install."
             );
 
         var build = new BuildFiles(layout);
