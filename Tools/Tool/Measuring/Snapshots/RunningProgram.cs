@@ -28,7 +28,7 @@ internal sealed record RunningProgram(
     {
         try
         {
-            using var process = Process.TryGetProcessById(id, out var found) ? found : throw Missing();
+            using var process = id > 0 && Process.TryGetProcessById(id, out var found) ? found : throw Missing();
             if (IPlatform.Current.BelongsToOtherUser(id))
                 throw new BadInputException($"Process {id} belongs to another user. Run the command as that user.");
             var folder = RuntimeFolderOf(process);
