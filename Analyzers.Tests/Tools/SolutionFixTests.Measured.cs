@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Rules;
 using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Fixing;
-using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.HeapDumps.Reports;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
 
 namespace MemTrace.Analyzers.Tests.Tools;
@@ -491,15 +491,15 @@ public sealed partial class SolutionFixTests
     {
         _solution.Add("App", Index);
         AddRuntime("App");
-        var heap = new Measuring.TestHeap();
+        var heap = new HeapDumps.TestHeap();
         heap.Service("Index", ("Words", heap.List(heap.Buffer(30_000_000))));
         heap.Root(heap.InLibrary("Lib.Scope", ("_all", heap.Buffer(20_000_000))));
-        heap.Root(heap.Buffer(10_000_000), Tool.Measuring.Graph.Place.FinalizerQueue);
+        heap.Root(heap.Buffer(10_000_000), Tool.HeapDumps.Graph.Place.FinalizerQueue);
         using var folder = new Tour.Sdk.TemporaryFolder();
         var file = Path.Combine(folder.Path, "heap.json");
         File.WriteAllText(
             file,
-            JsonHeapReport.Render(Tool.Measuring.Measurement.WithoutSource(new(heap.ToGraph()), []))
+            JsonHeapReport.Render(Tool.HeapDumps.Measurement.WithoutSource(new(heap.ToGraph()), []))
         );
 
         var result = await FixAsync(measurements: [JsonHeapReport.Read(file)]);

@@ -2,7 +2,7 @@ using System.Text;
 using MemTrace.Analyzers.Tests.Support;
 using MemTrace.Tool;
 using MemTrace.Tool.Fixing;
-using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.HeapDumps.Reports;
 using MemTrace.Tool.Projects;
 using static MemTrace.Analyzers.Tests.Support.TestSolution;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using MemTrace.Tool.Fixing;
-using MemTrace.Tool.Measuring.Reports;
+using MemTrace.Tool.HeapDumps.Reports;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Commands;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using MemTrace.Tool.HeapDumps;
+using MemTrace.Tool.HeapDumps.Reports;
+using MemTrace.Tool.HeapDumps.Snapshots;
 using MemTrace.Tool.Map;
-using MemTrace.Tool.Measuring;
-using MemTrace.Tool.Measuring.Reports;
-using MemTrace.Tool.Measuring.Snapshots;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Commands;

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders.Building;
+using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
-using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

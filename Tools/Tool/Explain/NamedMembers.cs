@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Tool.Measuring.Source;
+using MemTrace.Tool.HeapDumps.Source;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.CodeFixes.Counting;
+using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
-using MemTrace.Tool.Measuring.Source;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;

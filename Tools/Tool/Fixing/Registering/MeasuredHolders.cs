@@ -1,6 +1,6 @@
 using MemTrace.Analyzers.Holders.Projects;
-using MemTrace.Tool.Measuring.Reports;
-using MemTrace.Tool.Measuring.Source;
+using MemTrace.Tool.HeapDumps.Reports;
+using MemTrace.Tool.HeapDumps.Source;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;

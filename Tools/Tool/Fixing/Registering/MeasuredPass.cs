@@ -4,9 +4,9 @@ using MemTrace.Analyzers.Findings.Holding;
 using MemTrace.Analyzers.Holders.Solving;
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.CodeFixes.Counting;
+using MemTrace.Tool.HeapDumps;
+using MemTrace.Tool.HeapDumps.Reports;
 using MemTrace.Tool.Map;
-using MemTrace.Tool.Measuring;
-using MemTrace.Tool.Measuring.Reports;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Fixing.Registering;
