@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

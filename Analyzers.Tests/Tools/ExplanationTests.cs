@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Explain;
 using MemTrace.Tool.Projects;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 

@@ -1,5 +1,5 @@
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Tools;

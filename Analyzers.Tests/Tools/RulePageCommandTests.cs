@@ -1,5 +1,5 @@
 using MemTrace.Tool;
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 
 namespace MemTrace.Analyzers.Tests.Tools;
 

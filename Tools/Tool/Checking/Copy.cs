@@ -1,4 +1,4 @@
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

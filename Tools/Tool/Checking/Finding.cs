@@ -2,7 +2,7 @@ using System.Globalization;
 using MemTrace.Analyzers.Findings.Accepting;
 using MemTrace.Analyzers.Rules;
 using MemTrace.CodeFixes.Reporters;
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Checking;

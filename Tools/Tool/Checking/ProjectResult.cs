@@ -1,5 +1,5 @@
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
+using MemTrace.Tool.Verdicts;
 
 namespace MemTrace.Tool.Checking;
 

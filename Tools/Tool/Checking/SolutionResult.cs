@@ -1,5 +1,5 @@
 using MemTrace.Tool.Baselines;
-using MemTrace.Tool.Coverage;
+using MemTrace.Tool.Verdicts;
 
 namespace MemTrace.Tool.Checking;
 

@@ -4,8 +4,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MemTrace.Tool.Checking;
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Install;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Reports;

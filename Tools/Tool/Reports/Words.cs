@@ -1,6 +1,6 @@
 using MemTrace.Tool.Checking;
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Projects;
+using MemTrace.Tool.Verdicts;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Tool.Reports;

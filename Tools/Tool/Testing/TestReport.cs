@@ -1,6 +1,6 @@
 using MemTrace.Tool.Checking;
-using MemTrace.Tool.Coverage;
 using MemTrace.Tool.Reports;
+using MemTrace.Tool.Verdicts;
 
 namespace MemTrace.Tool.Testing;
 

@@ -2,7 +2,7 @@ using MemTrace.Analyzers.Common;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>The code for which a build shows no findings: members with compiler errors, and generated files.</summary>
 internal sealed class SkippedCode(Compilation compilation, IEnumerable<Diagnostic> errors)

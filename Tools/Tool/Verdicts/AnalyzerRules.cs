@@ -2,7 +2,7 @@ using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>What the tool knows about the rules of the analyzer.</summary>
 internal static class AnalyzerRules

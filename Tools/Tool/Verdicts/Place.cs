@@ -1,7 +1,7 @@
 using MemTrace.Analyzers.Paths.Lowering;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>A place that acquires a copy, or a counter, with all that keeps it from being clean.</summary>
 /// <param name="Site">The call, the parameter or the counter.</param>

@@ -8,7 +8,7 @@ using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>Gives each field and property with <c>[CountsMemory]</c> a verdict. A derived type may add to it.</summary>
 internal sealed class CounterTally(SkippedCode skipped, FindingList list)

@@ -2,7 +2,7 @@ using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>How far the checks of one member have come. Only a place that they have followed to the end can be clean.</summary>
 internal sealed class MemberReach

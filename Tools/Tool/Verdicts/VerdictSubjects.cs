@@ -6,7 +6,7 @@ using MemTrace.Analyzers.Paths.Members;
 using MemTrace.Analyzers.Paths.Verdicts;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>Finds the places and the owned fields whose copies a verdict is about.</summary>
 internal sealed class VerdictSubjects(GroupCheck group, IReadOnlyList<FoundPlace> places)

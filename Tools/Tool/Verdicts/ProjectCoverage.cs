@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>The verdicts of one project. No severity or suppression changes them.</summary>
 /// <param name="Copies">The places that acquire a copy.</param>

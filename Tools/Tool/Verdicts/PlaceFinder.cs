@@ -8,7 +8,7 @@ using MemTrace.Analyzers.Paths.Members;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>A place that acquires a copy, before it has a verdict.</summary>
 /// <param name="Site">The call or parameter.</param>

@@ -9,7 +9,7 @@ using MemTrace.Analyzers.Paths.Verdicts;
 using MemTrace.Analyzers.Rules;
 using Microsoft.CodeAnalysis;
 
-namespace MemTrace.Tool.Coverage;
+namespace MemTrace.Tool.Verdicts;
 
 /// <summary>
 /// Collects the places and the verdicts of all groups of a project, and then joins them. A copy may be acquired in one group, and
