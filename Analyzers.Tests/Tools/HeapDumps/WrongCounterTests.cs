@@ -1,6 +1,6 @@
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Graph;
 using MemTrace.Tool.HeapDumps.Reports;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
 
@@ -21,7 +21,7 @@ public sealed class WrongCounterTests
         heap.Service("Table", ("_flushed", tables));
         heap.Service("Other", ("_rows", heap.List(heap.Buffer(50 * MB))));
 
-        var wrong = WrongCounter.Among(HeapClaims.Of(heap.ToGraph(), place => HolderAt(place).Role), HolderAt);
+        var wrong = WrongCounter.Among(RowFinder.Of(heap.ToGraph(), place => HolderAt(place).Role), HolderAt);
 
         Assert.Equal(fault, wrong.SingleOrDefault()?.Text.Split("MB, and ")[1]);
 

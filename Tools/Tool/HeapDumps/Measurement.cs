@@ -1,21 +1,21 @@
 using MemTrace.Analyzers.Findings.Holding;
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Dumps;
 using MemTrace.Tool.HeapDumps.Graph;
 using MemTrace.Tool.HeapDumps.Reports;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Snapshots;
 using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
 
 namespace MemTrace.Tool.HeapDumps;
 
-/// <summary>Reads a dump into a graph, lets the holders claim its objects, and joins the claims with the map.</summary>
+/// <summary>Reads a dump into a graph, lets the holders claim its objects, and joins the rows with the map.</summary>
 internal static class Measurement
 {
     private const string SourceAdds =
         "would add declarations, states and counters, and tell your code from its packages.";
 
-    /// <summary>Disposes the snapshot once it is read, because its pages would stay in memory beside the claims.</summary>
+    /// <summary>Disposes the snapshot once it is read, because its pages would stay in memory beside the rows.</summary>
     /// <exception cref="Projects.BadInputException">The dump is damaged.</exception>
     public static HeapReport Of(Snapshot snapshot, MemoryMap map, HolderFindings found, Terminal terminal)
     {
@@ -39,17 +39,17 @@ internal static class Measurement
 
     public static HeapReport WithoutSource(DumpContent content, IReadOnlyList<string> notes)
     {
-        var claims = HeapClaims.Of(content.Graph, place => SourceHolder.WithoutSource(place).Role);
+        var rows = RowFinder.Of(content.Graph, place => SourceHolder.WithoutSource(place).Role);
         var map = new MemoryMap("a program", Folder: "", Caches: [], Counters: [], notes, IsComplete: true);
-        return HeapReportBuilder.Build(content, claims, SourceHolder.WithoutSource, map) with { HasSource = false };
+        return HeapReportBuilder.Build(content, rows, SourceHolder.WithoutSource, map) with { HasSource = false };
     }
 
     public static HeapReport Of(DumpContent content, MemoryMap map, HolderFindings found)
     {
         var (symbols, fields) = (new PlaceSymbols(found.Projects), new FieldStates(map, found.NewGraph(default)));
         var holders = new SourceHolders(map, symbols, fields, content.Counters);
-        var claims = HeapClaims.Of(content.Graph, place => holders.At(place).Role);
-        return HeapReportBuilder.Build(content, claims, holders.At, ForHeap(map));
+        var rows = RowFinder.Of(content.Graph, place => holders.At(place).Role);
+        return HeapReportBuilder.Build(content, rows, holders.At, ForHeap(map));
     }
 
     /// <summary>A measurement needs no cache, so it does not ask for one.</summary>

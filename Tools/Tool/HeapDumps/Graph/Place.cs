@@ -62,7 +62,7 @@ internal enum PlaceKind
     /// <summary>A variable on a thread's stack.</summary>
     Local,
 
-    /// <summary>A library's own reference, which no claim follows. One leads from a task to the code that waits for it.</summary>
+    /// <summary>A library's own reference, which no row follows. One leads from a task to the code that waits for it.</summary>
     Library,
 
     /// <summary>Any other instance field of a library's class. Collections and delegates have none, since every library uses them.</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Dumps;
 using MemTrace.Tool.HeapDumps.Graph;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Snapshots;
 using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;

@@ -1,12 +1,12 @@
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Dumps;
 using MemTrace.Tool.HeapDumps.Graph;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
 
 namespace MemTrace.Tool.HeapDumps.Reports;
 
-/// <summary>Turns claims into rows, and draws the conclusions that end a report.</summary>
+/// <summary>Joins small rows, and draws the conclusions that end a report.</summary>
 internal static class HeapReportBuilder
 {
     /// <summary>A library with less of the live heap has no row of its own.</summary>
@@ -23,44 +23,43 @@ internal static class HeapReportBuilder
 
     public static HeapReport Build(
         DumpContent content,
-        List<Claim> claims,
+        List<Row> rows,
         Func<Place, SourceHolder> holderAt,
         MemoryMap map
     )
     {
         var live = content.Graph.LiveBytes;
-        var rows = claims
-            .GroupBy(claim => SharedRowOf(claim, live) ?? (object)claim)
+        var shown = rows.GroupBy(row => SharedRowOf(row, live) ?? (object)row)
             .Select(same => RowOf(same.Key is Place shared ? [shared] : same.First().Places, [.. same], holderAt))
             .Where(row => row.Bytes + row.CachedBytes > 0)
             .OrderByDescending(row => row.Bytes)
             .ThenBy(row => row.Name, StringComparer.Ordinal);
-        return new(map, [.. rows])
+        return new(map, [.. shown])
         {
             Traces = content.Traces,
             Objects = ClassSizes.OfFields(content.Graph),
-            SmallWarnings = [.. SmallWarnings(claims, holderAt, map, limit: live * WarningShare)],
+            SmallWarnings = [.. SmallWarnings(rows, holderAt, map, limit: live * WarningShare)],
             Doubt = DoubtAbout(content),
             ProcessBytes = content.ProcessBytes,
             Origin = content.Origin,
             Assemblies = content.Assemblies,
             Remarks = [.. HeapRemarks.About(content)],
-            WrongCounters = [.. WrongCounter.Among(claims, holderAt)],
+            WrongCounters = [.. WrongCounter.Among(rows, holderAt)],
         };
     }
 
-    /// <summary>Small libraries share one row, and so do the small caches of one class. Null for a claim with its own row.</summary>
-    private static Place? SharedRowOf(Claim claim, long live) =>
-        claim.Places switch
+    /// <summary>Small libraries share one row, and so do the small caches of one class. Null for a row that stays by itself.</summary>
+    private static Place? SharedRowOf(Row row, long live) =>
+        row.Places switch
         {
             [{ Kind: PlaceKind.Library, Member: "" } library]
-                when library == Place.Libraries || claim.Bytes < live * LibraryShare => Place.Libraries,
+                when library == Place.Libraries || row.Bytes < live * LibraryShare => Place.Libraries,
             [{ Kind: PlaceKind.LibraryCache } cache, ..]
-                when claim.Bytes < live * CacheShare && claim.Places.All(place => place == cache) => cache,
+                when row.Bytes < live * CacheShare && row.Places.All(place => place == cache) => cache,
             _ => null,
         };
 
-    private static HeapRow RowOf(IReadOnlyList<Place> places, List<Claim> claims, Func<Place, SourceHolder> holderAt) =>
+    private static HeapRow RowOf(IReadOnlyList<Place> places, List<Row> rows, Func<Place, SourceHolder> holderAt) =>
         new(
             [
                 .. places
@@ -68,30 +67,30 @@ internal static class HeapReportBuilder
                     .OrderBy(one => one.State.Rank)
                     .ThenBy(one => one.FullName, StringComparer.Ordinal),
             ],
-            claims.Sum(claim => claim.Bytes),
-            claims.Sum(claim => claim.CachedBytes)
+            rows.Sum(row => row.Bytes),
+            rows.Sum(row => row.CachedBytes)
         )
         {
             // What is left for the libraries is spread over many paths.
             Path =
-                places[0] != Place.Libraries && claims.MaxBy(claim => claim.Bytes)!.Path is { } path
+                places[0] != Place.Libraries && rows.MaxBy(row => row.Bytes)!.Path is { } path
                     ? RowPath.Of(path)
                     : null,
-            Types = RowTypes.Of(claims),
+            Types = RowTypes.Of(rows),
         };
 
     /// <summary>A holder keeps all that it reaches, whichever row has those bytes.</summary>
     private static IEnumerable<MapHolder> SmallWarnings(
-        List<Claim> claims,
+        List<Row> rows,
         Func<Place, SourceHolder> holderAt,
         MemoryMap map,
         double limit
     )
     {
         var kept =
-            from claim in claims
-            from holder in claim.Places.SelectMany(place => holderAt(place).OnMap).DistinctBy(one => one.Identity)
-            group claim.Bytes + claim.CachedBytes + claim.SharedBytes by holder.Identity;
+            from row in rows
+            from holder in row.Places.SelectMany(place => holderAt(place).OnMap).DistinctBy(one => one.Identity)
+            group row.Bytes + row.CachedBytes + row.SharedBytes by holder.Identity;
         var large = kept.Where(bytes => bytes.Sum() >= limit).Select(bytes => bytes.Key).ToHashSet();
         return map
             .Caches.SelectMany(cache => cache.Holders)

@@ -1,5 +1,5 @@
 using System.Globalization;
-using MemTrace.Tool.HeapDumps.Claims;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Source;
 using MemTrace.Tool.Map;
 

@@ -1,4 +1,4 @@
-using MemTrace.Tool.HeapDumps.Claims;
+using MemTrace.Tool.HeapDumps.Rows;
 
 namespace MemTrace.Tool.HeapDumps.Reports;
 
@@ -11,12 +11,12 @@ internal static class RowTypes
     private const double ElementShare = 0.25;
 
     /// <summary>The outermost and the innermost elements of the pile come first. They are often small, and keep the largest types alive.</summary>
-    public static List<TypeTotal> Of(IReadOnlyList<Claim> claims)
+    public static List<TypeTotal> Of(IReadOnlyList<Row> rows)
     {
-        var bytes = claims.Sum(claim => claim.Bytes);
+        var bytes = rows.Sum(row => row.Bytes);
         List<TypeTotal> all =
         [
-            .. from type in claims.SelectMany(claim => claim.Types)
+            .. from type in rows.SelectMany(row => row.Types)
             group type by type.Name into same
             select new TypeTotal(
                 same.Key,

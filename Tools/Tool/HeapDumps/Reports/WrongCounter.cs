@@ -1,6 +1,6 @@
 using MemTrace.Analyzers;
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Graph;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Source;
 
 namespace MemTrace.Tool.HeapDumps.Reports;
@@ -23,17 +23,17 @@ internal sealed record WrongCounter(CounterValue Counter, string Fields, long Fi
 
     /// <summary>A counter may count the bytes that its fields share with earlier rows, or leave them out. Neither is wrong.
     /// The same holds for the rows of the holders inside its fields' elements.</summary>
-    public static IEnumerable<WrongCounter> Among(List<Claim> claims, Func<Place, SourceHolder> holderAt) =>
-        from claim in claims
-        from holder in claim.Places.Select(holderAt)
+    public static IEnumerable<WrongCounter> Among(List<Row> rows, Func<Place, SourceHolder> holderAt) =>
+        from row in rows
+        from holder in row.Places.Select(holderAt)
         from counter in holder.Counters
-        group (claim, holder.Name) by counter into measured
-        let counted = measured.Select(one => one.claim).Distinct().ToList()
-        let least = counted.Sum(claim => claim.Bytes)
+        group (row, holder.Name) by counter into measured
+        let counted = measured.Select(one => one.row).Distinct().ToList()
+        let least = counted.Sum(row => row.Bytes)
         let covered = Graphs.Closure(counted, outer =>
-            claims.Where(inner => inner.Places.Any(outer.InnerHolders.Contains))
+            rows.Where(inner => inner.Places.Any(outer.InnerHolders.Contains))
         )
-        let most = covered.Sum(claim => claim.Bytes + claim.CachedBytes + claim.SharedBytes)
+        let most = covered.Sum(row => row.Bytes + row.CachedBytes + row.SharedBytes)
         let isLow = IsFarBelow(measured.Key.Bytes, least)
         where isLow || IsFarBelow(most, measured.Key.Bytes)
         select new WrongCounter(

@@ -1,6 +1,6 @@
 using MemTrace.Tool.Checking;
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Graph;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.Map;
 
 namespace MemTrace.Tool.HeapDumps.Source;
@@ -37,11 +37,11 @@ internal sealed record SourceHolder(Place Place, MapState State)
                 : MapState.Unmapped
         );
 
-    private ClaimTurn Turn =>
-        Place.Kind == PlaceKind.Await ? ClaimTurn.Awaits
-        : State == MapState.Cache ? ClaimTurn.Caches
-        : State == MapState.Counted || State == MapState.Tracked ? ClaimTurn.CountedFields
-        : ClaimTurn.OtherFields;
+    private RowTurn Turn =>
+        Place.Kind == PlaceKind.Await ? RowTurn.Awaits
+        : State == MapState.Cache ? RowTurn.Caches
+        : State == MapState.Counted || State == MapState.Tracked ? RowTurn.CountedFields
+        : RowTurn.OtherFields;
 }
 
 /// <param name="Name">The full name of the counter.</param>

@@ -1,18 +1,18 @@
 using MemTrace.Tool.HeapDumps.Graph;
 
-namespace MemTrace.Tool.HeapDumps.Claims;
+namespace MemTrace.Tool.HeapDumps.Rows;
 
 /// <summary>The objects of one place, or those that several holders of one turn share.</summary>
-internal sealed class Claim(IReadOnlyList<Place> places, ClaimTurn turn)
+internal sealed class Row(IReadOnlyList<Place> places, RowTurn turn)
 {
     public IReadOnlyList<Place> Places => places;
 
-    public ClaimTurn Turn => turn;
+    public RowTurn Turn => turn;
 
     /// <summary>It has what no holder reaches: the objects of a library, or those of a variable on a stack.</summary>
     public bool IsUnheld { get; } = places[0].Kind is PlaceKind.Library or PlaceKind.Local;
 
-    /// <summary>No other claim has these bytes.</summary>
+    /// <summary>No other row has these bytes.</summary>
     public long Bytes { get; set; }
 
     /// <summary>The holder reaches these too, but a cache has claimed them.</summary>

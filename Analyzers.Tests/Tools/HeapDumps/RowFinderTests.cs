@@ -1,18 +1,18 @@
-using MemTrace.Tool.HeapDumps.Claims;
 using MemTrace.Tool.HeapDumps.Graph;
+using MemTrace.Tool.HeapDumps.Rows;
 using MemTrace.Tool.HeapDumps.Source;
 
 namespace MemTrace.Analyzers.Tests.Tools.HeapDumps;
 
 /// <summary>A field named <c>_cached</c>, <c>_counted</c> or <c>_warned</c> is on the map, with that state.</summary>
-public sealed class HeapClaimsTests
+public sealed class RowFinderTests
 {
     private static readonly Place s_await = new(PlaceKind.Await, "App", "Jobs", "Send");
 
     private readonly TestHeap _heap = new();
 
     [Fact]
-    public void Holders_ClaimInTurns()
+    public void Holders_RowInTurns()
     {
         int[] buffers = [_heap.Buffer(1), _heap.Buffer(10), _heap.Buffer(100), _heap.Buffer(1000)];
         _heap.Root(_heap.List(buffers), s_await);
@@ -39,7 +39,7 @@ public sealed class HeapClaimsTests
     }
 
     [Fact]
-    public void WhatOneTurnShares_IsAJointClaim()
+    public void WhatOneTurnShares_IsAJointRow()
     {
         var (ofAll, ofTwo) = (_heap.Buffer(100), _heap.Buffer(10));
         _heap.Service("A", ("_items", _heap.List(ofAll, ofTwo)));
@@ -50,7 +50,7 @@ public sealed class HeapClaimsTests
     }
 
     [Fact]
-    public void Claim_StopsAtAService_AndAtAFieldOfTheMap()
+    public void Row_StopsAtAService_AndAtAFieldOfTheMap()
     {
         var engine = _heap.Object("Engine", ("_scratch", _heap.Buffer(1000)));
         var calls = Enumerable
@@ -66,14 +66,14 @@ public sealed class HeapClaimsTests
     [Theory]
     [InlineData(16, "Shard._log: 16")]
     [InlineData(17, "Store._shards: 17")]
-    public void ObjectsWithACollection_AreServices_IfTheyAreFew(int count, string claim)
+    public void ObjectsWithACollection_AreServices_IfTheyAreFew(int count, string row)
     {
         var shards = Enumerable
             .Range(0, count)
             .Select(_ => _heap.Object("Shard", ("_log", _heap.List(_heap.Buffer(1)))));
         _heap.Service("Store", ("_shards", _heap.List([.. shards])));
 
-        AssertClaims(claim);
+        AssertClaims(row);
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class HeapClaimsTests
     }
 
     [Fact]
-    public void ClaimsOfRandomHeaps_AddUpToTheirBytes()
+    public void RowsOfRandomHeaps_AddUpToTheirBytes()
     {
         string[] fields = ["_cached", "_counted", "_warned", "_other"];
         foreach (var random in Enumerable.Range(0, 200).Select(seed => new Random(seed)))
@@ -162,25 +162,25 @@ public sealed class HeapClaimsTests
                 total += size;
             }
 
-            Assert.Equal(total, HeapClaims.Of(heap.ToGraph(), RoleOf).Sum(claim => claim.Bytes));
+            Assert.Equal(total, RowFinder.Of(heap.ToGraph(), RoleOf).Sum(row => row.Bytes));
         }
     }
 
     private static PlaceRole RoleOf(Place place) =>
         place switch
         {
-            { Member: "_cached" } => new(ClaimTurn.Caches, IsMapped: true),
-            { Member: "_counted" } => new(ClaimTurn.CountedFields, IsMapped: true),
-            { Kind: PlaceKind.Await } => new(ClaimTurn.Awaits, IsMapped: false),
-            _ => new(ClaimTurn.OtherFields, IsMapped: place.Member == "_warned"),
+            { Member: "_cached" } => new(RowTurn.Caches, IsMapped: true),
+            { Member: "_counted" } => new(RowTurn.CountedFields, IsMapped: true),
+            { Kind: PlaceKind.Await } => new(RowTurn.Awaits, IsMapped: false),
+            _ => new(RowTurn.OtherFields, IsMapped: place.Member == "_warned"),
         };
 
     private void AssertClaims(params string[] expected) =>
         Assert.Equal(
             expected,
-            from claim in HeapClaims.Of(_heap.ToGraph(), RoleOf)
-            orderby claim.Bytes descending
-            let names = string.Join(" + ", claim.Places.Select(PlaceNames.Short).Order())
-            select $"{names}: {claim.Bytes}{(claim.CachedBytes > 0 ? $", {claim.CachedBytes} cached" : "")}"
+            from row in RowFinder.Of(_heap.ToGraph(), RoleOf)
+            orderby row.Bytes descending
+            let names = string.Join(" + ", row.Places.Select(PlaceNames.Short).Order())
+            select $"{names}: {row.Bytes}{(row.CachedBytes > 0 ? $", {row.CachedBytes} cached" : "")}"
         );
 }

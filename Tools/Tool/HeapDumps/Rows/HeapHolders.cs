@@ -1,11 +1,11 @@
 using MemTrace.Tool.HeapDumps.Graph;
 
-namespace MemTrace.Tool.HeapDumps.Claims;
+namespace MemTrace.Tool.HeapDumps.Rows;
 
-/// <summary>Finds the references at which claims start, and the objects at which they stop.</summary>
+/// <summary>Finds the references at which rows start, and the objects at which they stop.</summary>
 internal sealed class HeapHolders
 {
-    /// <summary>More caches of one class are data of the program, and share one claim.</summary>
+    /// <summary>More caches of one class are data of the program, and share one row.</summary>
     private const int MaxSeparateCaches = 64;
 
     private readonly HeapGraph _graph;
@@ -14,10 +14,10 @@ internal sealed class HeapHolders
     private readonly bool[] _isInField;
     private readonly HashSet<int> _caches;
 
-    /// <summary>For each place, whether it can be a holder or end a claim at all.</summary>
+    /// <summary>For each place, whether it can be a holder or end a row at all.</summary>
     private readonly bool[] _canBeBoundary;
 
-    /// <summary>For each place, whether it ends a claim whatever object has it.</summary>
+    /// <summary>For each place, whether it ends a row whatever object has it.</summary>
     private readonly bool[] _isBoundary;
 
     /// <summary>The owner is <see cref="HeapGraph.Roots"/> for all but a library's cache.</summary>

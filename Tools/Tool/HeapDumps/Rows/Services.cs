@@ -1,6 +1,6 @@
 using MemTrace.Tool.HeapDumps.Graph;
 
-namespace MemTrace.Tool.HeapDumps.Claims;
+namespace MemTrace.Tool.HeapDumps.Rows;
 
 /// <summary>Tells the long-lived objects of a program from its data, by the rule of <see cref="ClassShape"/>.</summary>
 /// <remarks>The nodes of a tree are data, and so is whatever only the map's fields keep.</remarks>

@@ -1,6 +1,6 @@
 using MemTrace.Tool.HeapDumps.Graph;
 
-namespace MemTrace.Tool.HeapDumps.Claims;
+namespace MemTrace.Tool.HeapDumps.Rows;
 
 /// <summary>Names the fields and roots at which those objects gather that no holder of the program has.</summary>
 internal static class UnheldPiles
@@ -12,15 +12,15 @@ internal static class UnheldPiles
     private const long MinBytes = 500_000;
 
     /// <summary>For each object at which a pile starts, the number of its place.</summary>
-    public static Dictionary<int, int> Find(ClaimTrees trees)
+    public static Dictionary<int, int> Find(RowTrees trees)
     {
         var minBytes = Math.Max(MinBytes, (long)(trees.Graph.LiveBytes * MinShare));
-        var finder = new PileFinder(trees, claim => claim.IsUnheld ? minBytes : long.MaxValue);
+        var finder = new PileFinder(trees, row => row.IsUnheld ? minBytes : long.MaxValue);
         Dictionary<int, int> places = [];
         List<int> tops = [];
         foreach (var node in trees.Paths.Order)
         {
-            if (trees.ClaimOf(node).IsUnheld && trees.IsTop(node))
+            if (trees.RowOf(node).IsUnheld && trees.IsTop(node))
                 tops.Add(node);
         }
 

@@ -1,8 +1,8 @@
 using MemTrace.Tool.HeapDumps.Graph;
 
-namespace MemTrace.Tool.HeapDumps.Claims;
+namespace MemTrace.Tool.HeapDumps.Rows;
 
-/// <summary>Finds the objects at which the bytes of a claim gather.</summary>
+/// <summary>Finds the objects at which the bytes of a row gather.</summary>
 /// <remarks>
 /// The search descends into each large branch that stands out among its like. So it passes the only container of a program, and
 /// stops above 800 contexts, however large each is. A chain counts as one object that has the children of all its links.
@@ -15,15 +15,15 @@ internal sealed class PileFinder
     /// <summary>The most references from one link of a chain to the next of the same type.</summary>
     private const int MaxPeriod = 32;
 
-    private readonly ClaimTrees _trees;
-    private readonly Func<Claim, long> _minBytes;
+    private readonly RowTrees _trees;
+    private readonly Func<Row, long> _minBytes;
 
     /// <summary>For each large object, whether it is in the chain of its parent.</summary>
     private readonly bool[] _continuesChain;
 
-    /// <param name="trees">The claims so far.</param>
-    /// <param name="minBytes">The size of the smallest pile in a claim.</param>
-    public PileFinder(ClaimTrees trees, Func<Claim, long> minBytes)
+    /// <param name="trees">The rows so far.</param>
+    /// <param name="minBytes">The size of the smallest pile in a row.</param>
+    public PileFinder(RowTrees trees, Func<Row, long> minBytes)
     {
         (_trees, _minBytes, _continuesChain) = (trees, minBytes, new bool[trees.Graph.Count]);
 
@@ -43,7 +43,7 @@ internal sealed class PileFinder
         {
             var branches = StandingOut(ChildrenOfChain(head));
             var gathered = _trees.BytesOf(head) - branches.Sum(_trees.BytesOf);
-            if (gathered >= _minBytes(_trees.ClaimOf(head)))
+            if (gathered >= _minBytes(_trees.RowOf(head)))
                 yield return (head, gathered);
             branches.ForEach(pending.Push);
         }
@@ -67,7 +67,7 @@ internal sealed class PileFinder
 
     private (HeapType, int) KindOf(int node) => (_trees.Graph.TypeOf(node), _trees.Paths.ReferenceTo(node).Place);
 
-    private bool IsLarge(int node) => _trees.BytesOf(node) >= _minBytes(_trees.ClaimOf(node));
+    private bool IsLarge(int node) => _trees.BytesOf(node) >= _minBytes(_trees.RowOf(node));
 
     private IEnumerable<int> ChildrenOfChain(int head)
     {
