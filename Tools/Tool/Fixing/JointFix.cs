@@ -42,7 +42,7 @@ internal sealed class JointFix(SolutionFixHost host, RefusedJobs refused, Soluti
                 drafted = await edits.CompleteAsync(solution, drafted);
                 var passed = await PassingAsync(drafts, drafted);
                 if (passed.Count == drafts.Count)
-                    return await CompilerErrors.FirstNewAsync(solution, drafted) is null ? (drafted, passed) : null;
+                    return await NewErrors.FirstNewAsync(solution, drafted) is null ? (drafted, passed) : null;
                 drafts = passed;
             }
         }

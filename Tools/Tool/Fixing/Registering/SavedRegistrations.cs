@@ -17,7 +17,7 @@ internal sealed class SavedRegistrations(SolutionEdits edits, CrowdedClasses cro
         Func<FieldId, AnalyzedDocument, SyntaxNode, SourceEdit> editOf,
         Action<FieldId, string> refuse
     ) =>
-        CompilerErrors.ApplyWithoutNewAsync(
+        NewErrors.ApplyWithoutNewAsync(
             solution,
             fields,
             (current, field) => base.ApplyAsync(current, [field], editOf, refuse),

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Tool.Fixing;
 
 /// <summary>A fix checks only its own file, for one framework. This compiles every project that an edit can affect.</summary>
-internal static class CompilerErrors
+internal static class NewErrors
 {
     /// <summary>Makes the edits that cause no error. Compiling is slow and seldom fails, so the jobs are halved only after a failure.</summary>
     public static async Task<Solution> ApplyWithoutNewAsync<TJob>(
