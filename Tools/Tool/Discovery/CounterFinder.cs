@@ -59,7 +59,7 @@ internal sealed class CounterFinder(SolutionCode code, Payloads payloads)
             return null;
         var decrease =
             subtracted is not null ? $"falls by '{PathWords.Short(subtracted)}'"
-            : new CounterResets(code, number).CollectionFor(added) is { } emptied ? $"is reset with '{emptied.Name}'"
+            : new GrowingCounters(code, number).CollectionFor(added) is { } emptied ? $"is reset with '{emptied.Name}'"
             : null;
         if (decrease is null)
             return null;

@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.Operations;
 namespace MemTrace.Tool.Discovery;
 
 /// <summary>Recognizes a counter without a subtraction: its collection loses elements only all at once, and the number is then set to zero.</summary>
-internal sealed class CounterResets(SolutionCode code, ISymbol number)
+internal sealed class GrowingCounters(SolutionCode code, ISymbol number)
 {
     /// <summary>The collection that the number follows. Null if there is none.</summary>
     /// <param name="amount">What the number rises by.</param>
