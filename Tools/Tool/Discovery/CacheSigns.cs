@@ -79,7 +79,7 @@ internal sealed class CacheSigns(SolutionCode code, IReadOnlyList<Counter> count
         if (sign?.Strength != SignStrength.Strong && OfField(field) is null)
             return null;
         return sign is { IsBounded: true } ? sign.Text
-            : _limited.GetOrCompute(type, _ => new EntryLimits(code).In(type)) is { } limited
+            : _limited.GetOrCompute(type, _ => new CountComparisons(code).In(type)) is { } limited
                 ? $"limits '{limited.Name}'"
             : null;
     }

@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis.Operations;
 namespace MemTrace.Tool.Discovery;
 
 /// <summary>Finds where a class compares its number of entries with a limit, as in <c>_pages.Count &gt;= capacity</c>.</summary>
-internal sealed class EntryLimits(SolutionCode code)
+internal sealed class CountComparisons(SolutionCode code)
 {
     /// <summary>A test for fewer entries asks whether the collection is empty, or has a single entry.</summary>
     private const int SmallestLimit = 3;
