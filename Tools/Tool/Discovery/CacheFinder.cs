@@ -65,7 +65,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
         if (storage.Count == 0)
             return [];
 
-        var reads = new StorageReads(code, type, storage);
+        var reads = new OutputOrigins(code, type, storage);
         var lenders = (
             from method in type.GetMembers().OfType<IMethodSymbol>()
             where MayLend(method)
@@ -133,7 +133,7 @@ internal sealed class CacheFinder(SolutionCode code, Payloads payloads, CacheSig
     }
 
     /// <summary>A pool removes what it returns, and takes it back later. A cache that reuses free pages also looks pages up in a dictionary.</summary>
-    private bool Rents(Output output, StorageReads reads)
+    private bool Rents(Output output, OutputOrigins reads)
     {
         var takesBack = output
             .Method.ContainingType.GetMembers()

@@ -24,7 +24,7 @@ internal sealed class ConstantTables(SolutionCode code, INamedTypeSymbol owner)
         if (field is not (IFieldSymbol or IPropertySymbol) || !SymbolFacts.Same(field.ContainingType, owner))
             return false;
 
-        var reads = new StorageReads(code, owner, new HashSet<ISymbol>([field], SymbolEqualityComparer.Default));
+        var reads = new OutputOrigins(code, owner, new HashSet<ISymbol>([field], SymbolEqualityComparer.Default));
         var isFilled =
             InitialValuesOf(field).Any(HasElements)
             || Construction.SelectMany(code.BodyOf).Any(step => Fills(step, reads));
@@ -53,7 +53,7 @@ internal sealed class ConstantTables(SolutionCode code, INamedTypeSymbol owner)
         };
 
     /// <summary>Whether the step stores an element, as opposed to the collection itself.</summary>
-    private static bool Fills(IOperation step, StorageReads reads) =>
+    private static bool Fills(IOperation step, OutputOrigins reads) =>
         step switch
         {
             IAssignmentOperation { Target: var target } store when reads.IsStorage(target) => HasElements(store.Value),
@@ -66,7 +66,7 @@ internal sealed class ConstantTables(SolutionCode code, INamedTypeSymbol owner)
         };
 
     /// <summary>Whether the step may change the collection, or the content of an element, as when a page is read into a frame.</summary>
-    private static bool MayWrite(IOperation step, StorageReads reads) =>
+    private static bool MayWrite(IOperation step, OutputOrigins reads) =>
         step switch
         {
             IAssignmentOperation

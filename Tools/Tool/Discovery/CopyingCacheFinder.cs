@@ -23,7 +23,7 @@ internal sealed class CopyingCacheFinder(SolutionCode code, Payloads payloads, C
             .Where(field => field is IFieldSymbol or IPropertySymbol && signs.Of(type, field) is not null)
             .Where(field => HasOwnBuffers(AccessSlot.TypeOf(field)!, lenders))
             .ToHashSet(SymbolEqualityComparer.Default);
-        var reads = new StorageReads(code, type, storage);
+        var reads = new OutputOrigins(code, type, storage);
         return from method in storage.Count > 0 ? type.GetMembers().OfType<IMethodSymbol>() : []
             where !Vocabulary.Removal.IsIn(method.Name) && HasKey(method)
             from field in reads.CopiedBy(method)

@@ -44,7 +44,7 @@ internal sealed class CountComparisons(SolutionCode code)
 
     private static bool IsSetting(IOperation value) =>
         NumericTypes.IsNumeric(value.Type)
-        && StorageReads.VariableOf(value) is { } variable
+        && OutputOrigins.VariableOf(value) is { } variable
         && Vocabulary.Limit.IsIn(variable.Name);
 
     private ISymbol? CollectionCountedBy(IOperation value, INamedTypeSymbol type) =>
@@ -55,7 +55,7 @@ internal sealed class CountComparisons(SolutionCode code)
                 Instance: { Type: { } collection } receiver
             }
         && code.Shapes.Of(collection) is { Kind: ShapeKind.Container or ShapeKind.Object }
-        && (receiver is IInstanceReferenceOperation ? type : StorageReads.VariableOf(receiver)) is { } owner
+        && (receiver is IInstanceReferenceOperation ? type : OutputOrigins.VariableOf(receiver)) is { } owner
         && (
             SymbolFacts.Same(owner, type)
             || SolutionCode.FieldsOf(type).Any(field => SymbolFacts.Same(field.Symbol, owner))

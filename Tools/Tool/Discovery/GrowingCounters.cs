@@ -43,7 +43,7 @@ internal sealed class GrowingCounters(SolutionCode code, ISymbol number)
         ReadThrough.UseOf(step) is var (receiver, method) && Is(collection, receiver) ? method?.Operation() : null;
 
     private static bool Is(ISymbol variable, IOperation? value) =>
-        SymbolEqualityComparer.Default.Equals(StorageReads.VariableOf(value), variable);
+        SymbolEqualityComparer.Default.Equals(OutputOrigins.VariableOf(value), variable);
 
     private static bool IsZero(IOperation value) => value.ConstantValue.Value is 0 or 0L or 0U or 0UL;
 

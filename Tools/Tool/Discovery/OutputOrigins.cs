@@ -13,7 +13,7 @@ namespace MemTrace.Tool.Discovery;
 /// <param name="code">The solution.</param>
 /// <param name="owner">The class.</param>
 /// <param name="storage">Its collections. The class itself is one of them if it derives from a collection.</param>
-internal sealed class StorageReads(SolutionCode code, INamedTypeSymbol owner, IReadOnlySet<ISymbol> storage)
+internal sealed class OutputOrigins(SolutionCode code, INamedTypeSymbol owner, IReadOnlySet<ISymbol> storage)
 {
     public static ISymbol? VariableOf(IOperation? value) =>
         value switch
