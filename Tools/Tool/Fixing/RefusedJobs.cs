@@ -7,13 +7,13 @@ namespace MemTrace.Tool.Fixing;
 /// <remarks>A job is tried again if its file has another text or other findings, or if its fix now writes something else.</remarks>
 internal sealed class RefusedJobs
 {
-    private readonly Dictionary<FixJob, (List<string?> Inputs, Refusals Reasons)> _attempts = [];
+    private readonly Dictionary<FixJob, (List<string?> Inputs, UnfixedReasons Reasons)> _attempts = [];
 
-    public async Task AddAsync(FixJob job, SelectedFindings warnings, Refusals reasons) =>
+    public async Task AddAsync(FixJob job, SelectedFindings warnings, UnfixedReasons reasons) =>
         _attempts[job] = (await InputsOfAsync(job, warnings), reasons);
 
     /// <summary>The refusals of the pass that has tried the same. Null if there was none.</summary>
-    public async Task<Refusals?> FindAsync(FixJob job, SelectedFindings warnings) =>
+    public async Task<UnfixedReasons?> FindAsync(FixJob job, SelectedFindings warnings) =>
         _attempts.TryGetValue(job, out var attempt) && attempt.Inputs.SequenceEqual(await InputsOfAsync(job, warnings))
             ? attempt.Reasons
             : null;

@@ -13,7 +13,7 @@ internal sealed class SolutionFixHost(
     IReadOnlyList<SolutionProject> projects,
     AddedSettings settings,
     RecentHolders recent,
-    Refusals refusals
+    UnfixedReasons refusals
 ) : FixHost
 {
     public override bool SelectsWholeProjects => true;

@@ -5,7 +5,7 @@ namespace MemTrace.Tool.Fixing;
 
 /// <summary>Why the warnings of one pass were not fixed. A warning keeps its first reason.</summary>
 /// <remarks>An edit moves warnings, so only a pass that has changed nothing has a reason at each place.</remarks>
-internal sealed class Refusals
+internal sealed class UnfixedReasons
 {
     private readonly Dictionary<(string Rule, SourceRange? Place), string> _ofWarnings = [];
     private readonly Dictionary<(string Rule, string? File), string> _ofFiles = [];
@@ -17,7 +17,7 @@ internal sealed class Refusals
     public void Add(string rule, string? file, string reason) => _ofFiles.TryAdd((rule, file), reason);
 
     /// <summary>Takes over an earlier pass's reason for a warning that has not moved.</summary>
-    public void Repeat(Diagnostic warning, Refusals earlier)
+    public void Repeat(Diagnostic warning, UnfixedReasons earlier)
     {
         if (earlier._ofWarnings.TryGetValue((warning.Id, SourceRange.Of(warning.Location)), out var reason))
             Add(warning, reason);
