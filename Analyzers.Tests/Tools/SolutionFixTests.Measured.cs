@@ -499,7 +499,7 @@ public sealed partial class SolutionFixTests
         var file = Path.Combine(folder.Path, "heap.json");
         File.WriteAllText(
             file,
-            JsonHeapReport.Render(Tool.HeapDumps.Measurement.WithoutSource(new(heap.ToGraph()), []))
+            JsonHeapReport.Render(Tool.HeapDumps.DumpAnalysis.WithoutSource(new(heap.ToGraph()), []))
         );
 
         var result = await FixAsync(measurements: [JsonHeapReport.Read(file)]);

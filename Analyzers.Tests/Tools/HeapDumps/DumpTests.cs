@@ -148,7 +148,7 @@ public sealed partial class DumpTests
         var (process, _) = await program.StartAsync();
 
         using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
-        var report = Measurement.WithoutSource(snapshot, s_silent);
+        var report = DumpAnalysis.WithoutSource(snapshot, s_silent);
 
         Assert.Equal("live, of which MemoryTrace.Default has 1.0, and the host's trace has 2.0", report.TraceSummary);
         Assert.Matches(
@@ -341,7 +341,7 @@ public sealed partial class DumpTests
     private static HeapReport Measure(Snapshot snapshot, LoadedProject project)
     {
         var map = MapBuilder.Build(new([project], [], IsComplete: true), "Shop", "/", out var found);
-        return Measurement.Of(snapshot, map, found, s_silent);
+        return DumpAnalysis.Of(snapshot, map, found, s_silent);
     }
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);

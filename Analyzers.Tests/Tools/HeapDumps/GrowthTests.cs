@@ -77,7 +77,7 @@ public sealed class GrowthTests : IDisposable
         {
             var heap = new TestHeap { InnerClasses = innerClasses };
             heap.Service("Server", ("_unsent", heap.Object("Bag", ("_items", heap.List(heap.Buffer(megabytes * MB))))));
-            return Measurement.WithoutSource(new(heap.ToGraph()), []);
+            return DumpAnalysis.WithoutSource(new(heap.ToGraph()), []);
         }
     }
 
@@ -90,7 +90,7 @@ public sealed class GrowthTests : IDisposable
         var heap = new TestHeap();
         heap.Service("Leaks.Order", ("Document", heap.Buffer(earlier.Rows[0].Bytes + MB)));
 
-        var report = Growth.Since(earlier, Measurement.WithoutSource(new(heap.ToGraph()), []));
+        var report = Growth.Since(earlier, DumpAnalysis.WithoutSource(new(heap.ToGraph()), []));
 
         Assert.Equal(MB, Assert.Single(report.Rows).Growth);
         Assert.Contains("older version", Assert.Single(report.Remarks));
@@ -119,7 +119,7 @@ public sealed class GrowthTests : IDisposable
         var heap = new TestHeap();
         foreach (var (type, megabytes) in holders)
             heap.Service(type, ("_items", heap.Buffer(megabytes * MB)));
-        return Measurement.WithoutSource(new(heap.ToGraph()), []);
+        return DumpAnalysis.WithoutSource(new(heap.ToGraph()), []);
     }
 
     private static HeapReport Caches(params long[] megabytes)
@@ -132,7 +132,7 @@ public sealed class GrowthTests : IDisposable
             heap.Service($"Service{index}", ("_cache", cache));
         }
 
-        return Measurement.WithoutSource(new(heap.ToGraph()), []);
+        return DumpAnalysis.WithoutSource(new(heap.ToGraph()), []);
     }
 
     private StoredReport Read(string json)

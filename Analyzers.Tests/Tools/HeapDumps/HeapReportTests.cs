@@ -43,7 +43,7 @@ public sealed class HeapReportTests
     {
         var solution = new CompiledSolution([CacheSources.Load(Source)], [], IsComplete: true);
         var map = MapBuilder.Build(solution, "Shop", Path.GetFullPath("/App"), out var found);
-        return content => Measurement.Of(content, map, found);
+        return content => DumpAnalysis.Of(content, map, found);
     });
 
     private readonly TestHeap _heap = new();
@@ -290,6 +290,6 @@ public sealed class HeapReportTests
     private HeapReport ReportWith(string source, out MemoryMap map)
     {
         map = MapBuilder.Build(new([CacheSources.Load(source)], [], IsComplete: true), "Shop", "/", out var found);
-        return Measurement.Of(new DumpContent(_heap.ToGraph()), map, found);
+        return DumpAnalysis.Of(new DumpContent(_heap.ToGraph()), map, found);
     }
 }

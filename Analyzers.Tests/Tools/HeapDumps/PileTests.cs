@@ -71,7 +71,7 @@ public sealed class PileTests
                 top = heap.InLibrary("Lib.Timer", ("_next", top));
             heap.Root(top, s_static);
 
-            var rows = Measurement.WithoutSource(new(heap.ToGraph()), []).Rows;
+            var rows = DumpAnalysis.WithoutSource(new(heap.ToGraph()), []).Rows;
             Assert.Equal(expected, rows.ToDictionary(row => row.Name, row => row.Bytes));
         }
     }
@@ -204,7 +204,7 @@ public sealed class PileTests
 
     private int Order(long bytes) => _heap.Object("Order", ("Document", _heap.Buffer(bytes)));
 
-    private HeapReport Report() => Measurement.WithoutSource(new(_heap.ToGraph()), []);
+    private HeapReport Report() => DumpAnalysis.WithoutSource(new(_heap.ToGraph()), []);
 
     private void AssertRows(params (string Name, long Bytes)[] expected) =>
         Assert.Equal(expected, Report().Rows.Select(row => (row.Name, row.Bytes)));

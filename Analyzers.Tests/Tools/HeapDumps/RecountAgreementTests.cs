@@ -68,7 +68,7 @@ public sealed class RecountAgreementTests
 
         using var snapshot = Snapshot.Take(await RunningProgram.WithNameAsync(program.Name), silent);
         MemoryMap map = MapBuilder.Build(new([program.Project], [], IsComplete: true), "Shop", "/", out var found);
-        HeapReport report = Measurement.Of(snapshot, map, found, silent);
+        HeapReport report = DumpAnalysis.Of(snapshot, map, found, silent);
 
         Assert.Equal(
             "Server._unsent 8 Byte[]; Cache._pages 7 Byte[]; Shard._log 6 Byte[]; Server._workers 5 Byte[]; Server._names 4 String; Server._pinned 3 Byte[]; await in Server.Send 2 Byte[]",

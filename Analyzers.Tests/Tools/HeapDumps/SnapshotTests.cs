@@ -96,7 +96,7 @@ public sealed class SnapshotTests
         File.Delete(program.PathOf($"{program.Name}.dll"));
 
         using var snapshot = Snapshot.OfFile(path);
-        var failure = Assert.Throws<BadInputException>(() => Measurement.WithoutSource(snapshot, s_silent));
+        var failure = Assert.Throws<BadInputException>(() => DumpAnalysis.WithoutSource(snapshot, s_silent));
 
         Assert.Contains($"lacks the metadata of '{program.Name}'", failure.Message);
     }

@@ -97,7 +97,7 @@ internal sealed class MeasureCommand : Command, IHasHelp
 
         using var snapshot = await SnapshotAsync(parsed);
         var (report, isComplete) = path is null
-            ? (Measurement.WithoutSource(snapshot, _terminal), true)
+            ? (DumpAnalysis.WithoutSource(snapshot, _terminal), true)
             : await WithSourceAsync(path);
         if (earlier is not null)
             report = Growth.Since(earlier, report);
@@ -115,7 +115,7 @@ internal sealed class MeasureCommand : Command, IHasHelp
             _terminal.ShowProgress("Following cached bytes");
             var name = Path.GetFileNameWithoutExtension(solution.File.Path);
             var map = MapBuilder.Build(compiled, name, sourceRoot ?? solution.File.Folder, out var found);
-            return (Measurement.Of(snapshot, map, found, _terminal), map.IsComplete);
+            return (DumpAnalysis.Of(snapshot, map, found, _terminal), map.IsComplete);
         }
     }
 

@@ -10,7 +10,7 @@ using MemTrace.Tool.Map;
 namespace MemTrace.Tool.HeapDumps;
 
 /// <summary>Reads a dump into a graph, lets the holders claim its objects, and joins the rows with the map.</summary>
-internal static class Measurement
+internal static class DumpAnalysis
 {
     private const string SourceAdds =
         "would add declarations, states and counters, and tell your code from its packages.";
