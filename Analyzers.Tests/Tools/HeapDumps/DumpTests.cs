@@ -111,7 +111,7 @@ public sealed partial class DumpTests
         var (_, line) = await program.StartAsync(("DOTNET_gcServer", usesServerGc));
         var (live, trace) = (Number(line.Split(' ')[0]), Number(line.Split(' ')[1]));
 
-        using var snapshot = Snapshot.Take(await RunningProgram.WithNameAsync(program.Name), s_silent);
+        using var snapshot = StableDump.Take(await RunningProgram.WithNameAsync(program.Name), s_silent);
         var report = Measure(snapshot, program.Project);
 
         Assert.Equal(
@@ -147,7 +147,7 @@ public sealed partial class DumpTests
         using var program = new TestProgram(Host);
         var (process, _) = await program.StartAsync();
 
-        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        using var snapshot = StableDump.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
         var report = DumpAnalysis.WithoutSource(snapshot, s_silent);
 
         Assert.Equal("live, of which MemoryTrace.Default has 1.0, and the host's trace has 2.0", report.TraceSummary);
@@ -177,7 +177,7 @@ public sealed partial class DumpTests
             ("DOTNET_GCgen0size", "10000000")
         );
 
-        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        using var snapshot = StableDump.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
         var content = DumpContent.Read(snapshot.Dump, new HashSet<string>(), _ => false, s_silent);
 
         Assert.InRange(content.Graph.LiveBytes, 20_000_000, Number(line) / 4);
@@ -269,7 +269,7 @@ public sealed partial class DumpTests
 
         for (var count = 0; count < 5; count++)
         {
-            using var snapshot = Snapshot.Take(running, s_silent);
+            using var snapshot = StableDump.Take(running, s_silent);
             Assert.InRange(Measure(snapshot, program.Project).LiveBytes, 20_000_000, 21_000_000);
         }
     }
@@ -284,7 +284,7 @@ public sealed partial class DumpTests
         var liveBytes = await Task.Factory.StartNew(
             () =>
             {
-                using var snapshot = Snapshot.Take(running, s_silent);
+                using var snapshot = StableDump.Take(running, s_silent);
                 return Measure(snapshot, program.Project).LiveBytes;
             },
             TestContext.Current.CancellationToken,
@@ -304,7 +304,7 @@ public sealed partial class DumpTests
         using var program = new TestProgram(TestProgram.Idle);
         var (process, _) = await program.StartAsync();
 
-        using var snapshot = Snapshot.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
+        using var snapshot = StableDump.Take(await RunningProgram.WithIdAsync(process.Id), s_silent);
         var path = snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName;
         Assert.EndsWith(".dmp", path);
         Assert.False(Directory.Exists(Path.GetDirectoryName(path)));
@@ -333,12 +333,12 @@ public sealed partial class DumpTests
 
         HeapReport MeasureFile(string path)
         {
-            using var snapshot = Snapshot.OfFile(path);
+            using var snapshot = StableDump.OfFile(path);
             return Measure(snapshot, program.Project);
         }
     }
 
-    private static HeapReport Measure(Snapshot snapshot, LoadedProject project)
+    private static HeapReport Measure(StableDump snapshot, LoadedProject project)
     {
         var map = MapBuilder.Build(new([project], [], IsComplete: true), "Shop", "/", out var found);
         return DumpAnalysis.Of(snapshot, map, found, s_silent);

@@ -66,7 +66,7 @@ public sealed class RecountAgreementTests
         var silent = new Terminal(TextWriter.Null, TextWriter.Null);
         (_, string recounted) = await program.StartAsync();
 
-        using var snapshot = Snapshot.Take(await RunningProgram.WithNameAsync(program.Name), silent);
+        using var snapshot = StableDump.Take(await RunningProgram.WithNameAsync(program.Name), silent);
         MemoryMap map = MapBuilder.Build(new([program.Project], [], IsComplete: true), "Shop", "/", out var found);
         HeapReport report = DumpAnalysis.Of(snapshot, map, found, silent);
 

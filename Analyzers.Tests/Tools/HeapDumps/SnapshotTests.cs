@@ -51,7 +51,7 @@ public sealed class SnapshotTests
         var running = await RunningProgram.WithIdAsync((await program.StartAsync()).Process.Id);
 
         var failure = Assert.Throws<BadInputException>(() =>
-            Snapshot.Take(running with { CommittedBytes = long.MaxValue }, s_silent)
+            StableDump.Take(running with { CommittedBytes = long.MaxValue }, s_silent)
         );
 
         Assert.InRange(500_000_000, running.ResidentBytes, running.CommittedBytes);
@@ -69,7 +69,7 @@ public sealed class SnapshotTests
     {
         using var program = new TestProgram(TestProgram.Idle);
         var running = await RunningProgram.WithIdAsync((await program.StartAsync()).Process.Id);
-        using var snapshot = Snapshot.Take(running, s_silent, new WindowsPlatform());
+        using var snapshot = StableDump.Take(running, s_silent, new WindowsPlatform());
         var path = snapshot.Dump.Runtime.DataTarget.DataReader.DisplayName;
         Assert.True(File.Exists(path));
 
@@ -87,7 +87,7 @@ public sealed class SnapshotTests
         var path = program.PathOf("heap.dmp");
         new DiagnosticsClient((await program.StartAsync()).Process.Id).WriteDump(DumpType.WithHeap, path);
         ulong metadata;
-        using (var whole = Snapshot.OfFile(path))
+        using (var whole = StableDump.OfFile(path))
             metadata = whole
                 .Dump.Runtime.EnumerateModules()
                 .Single(module => module.Name == program.PathOf($"{program.Name}.dll"))
@@ -95,7 +95,7 @@ public sealed class SnapshotTests
         RemovePartWith(path, metadata);
         File.Delete(program.PathOf($"{program.Name}.dll"));
 
-        using var snapshot = Snapshot.OfFile(path);
+        using var snapshot = StableDump.OfFile(path);
         var failure = Assert.Throws<BadInputException>(() => DumpAnalysis.WithoutSource(snapshot, s_silent));
 
         Assert.Contains($"lacks the metadata of '{program.Name}'", failure.Message);

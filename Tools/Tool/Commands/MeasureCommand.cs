@@ -156,12 +156,12 @@ internal sealed class MeasureCommand : Command, IHasHelp
         OutputFile.Prepare(file);
     }
 
-    private async Task<Snapshot> SnapshotAsync(ParseResult parsed) =>
+    private async Task<StableDump> SnapshotAsync(ParseResult parsed) =>
         (parsed.GetValue(_processId), parsed.GetValue(_name), parsed.GetValue(_dump)) switch
         {
-            ({ } id, null, null) => Snapshot.Take(await RunningProgram.WithIdAsync(id), _terminal),
-            (null, { } name, null) => Snapshot.Take(await RunningProgram.WithNameAsync(name), _terminal),
-            (null, null, { } dump) => Snapshot.OfFile(dump),
+            ({ } id, null, null) => StableDump.Take(await RunningProgram.WithIdAsync(id), _terminal),
+            (null, { } name, null) => StableDump.Take(await RunningProgram.WithNameAsync(name), _terminal),
+            (null, null, { } dump) => StableDump.OfFile(dump),
             _ => throw new BadInputException("Name the program with exactly one of --process-id, --name and --dump."),
         };
 

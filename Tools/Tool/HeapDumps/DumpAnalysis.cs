@@ -17,7 +17,7 @@ internal static class DumpAnalysis
 
     /// <summary>Disposes the snapshot once it is read, because its pages would stay in memory beside the rows.</summary>
     /// <exception cref="Projects.BadInputException">The dump is damaged.</exception>
-    public static HeapReport Of(Snapshot snapshot, MemoryMap map, HolderFindings found, Terminal terminal)
+    public static HeapReport Of(StableDump snapshot, MemoryMap map, HolderFindings found, Terminal terminal)
     {
         var (symbols, dump) = (new PlaceSymbols(found.Projects), snapshot.Dump);
         if (dump.Read(() => symbols.Assemblies.Overlaps(dump.Runtime.EnumerateModules().Select(TypeNames.AssemblyOf))))
@@ -30,8 +30,8 @@ internal static class DumpAnalysis
         );
     }
 
-    /// <inheritdoc cref="Of(Snapshot, MemoryMap, HolderFindings, Terminal)"/>
-    public static HeapReport WithoutSource(Snapshot snapshot, Terminal terminal) =>
+    /// <inheritdoc cref="Of(StableDump, MemoryMap, HolderFindings, Terminal)"/>
+    public static HeapReport WithoutSource(StableDump snapshot, Terminal terminal) =>
         WithoutSource(
             ReadWithoutSource(snapshot, terminal),
             [$"This report uses no source. The program's solution {SourceAdds}"]
@@ -59,11 +59,11 @@ internal static class DumpAnalysis
             Notes = [.. map.Notes.Except(map.NotesWithoutCache)],
         };
 
-    private static DumpContent ReadWithoutSource(Snapshot snapshot, Terminal terminal) =>
+    private static DumpContent ReadWithoutSource(StableDump snapshot, Terminal terminal) =>
         Read(snapshot, snapshot.Dump.Read(() => ProgramAssemblies.In(snapshot.Dump.Runtime)), _ => false, terminal);
 
     private static DumpContent Read(
-        Snapshot snapshot,
+        StableDump snapshot,
         IReadOnlySet<string> assemblies,
         Func<Place, bool> isCounter,
         Terminal terminal

@@ -6,7 +6,7 @@ using Microsoft.Diagnostics.NETCore.Client;
 namespace MemTrace.Tool.HeapDumps.Snapshots;
 
 /// <summary>A dump with a stable heap. One that the tool has taken is deleted on disposal at the latest, or before a signal ends the tool.</summary>
-internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
+internal sealed class StableDump(Dump dump, Cleanup? removal) : IDisposable
 {
     /// <summary>About one dump in ten of a busy program meets a garbage collection.</summary>
     private const int MaxAttempts = 5;
@@ -19,7 +19,7 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     public SnapshotOrigin? Origin { get; private init; }
 
     /// <exception cref="BadInputException">The file cannot be measured.</exception>
-    public static Snapshot OfFile(string path)
+    public static StableDump OfFile(string path)
     {
         var dump = new Dump(path, $"'{path}'");
         if (dump.HasStableHeap)
@@ -32,11 +32,11 @@ internal sealed class Snapshot(Dump dump, Cleanup? removal) : IDisposable
     }
 
     /// <exception cref="BadInputException">No dump could be taken.</exception>
-    public static Snapshot Take(RunningProgram program, Terminal terminal) =>
+    public static StableDump Take(RunningProgram program, Terminal terminal) =>
         Take(program, terminal, IPlatform.Current);
 
     /// <inheritdoc cref="Take(RunningProgram, Terminal)"/>
-    public static Snapshot Take(RunningProgram program, Terminal terminal, IPlatform platform)
+    public static StableDump Take(RunningProgram program, Terminal terminal, IPlatform platform)
     {
         // A dump has all data of the program. Only this user can enter a temporary subdirectory.
         DirectoryInfo? folder = null;
