@@ -19,7 +19,7 @@ internal sealed class CounterValues(DumpMemory memory, DumpPlaces places, Func<P
             Add(place, field, field.GetAddress(domain));
     }
 
-    public void AddObject(ulong address, TypeLayout layout)
+    public void AddObject(ulong address, ReferenceLayout layout)
     {
         if (!layout.Type.IsOwn)
             return;

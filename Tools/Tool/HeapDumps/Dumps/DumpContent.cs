@@ -54,7 +54,7 @@ internal sealed record DumpContent(HeapGraph Graph)
             var memory = new DumpMemory(runtime.DataTarget.DataReader);
             using var names = new TypeNames(memory);
             var places = new DumpPlaces(names, ownAssemblies);
-            var layouts = new TypeLayouts(runtime.Heap, memory, names, places, graph);
+            var layouts = new ReferenceLayouts(runtime.Heap, memory, names, places, graph);
             var (roots, reader) = (
                 new DumpRoots(runtime, memory, places),
                 new GraphReader(runtime, memory, layouts, graph)

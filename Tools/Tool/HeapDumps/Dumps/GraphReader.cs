@@ -5,7 +5,7 @@ using Microsoft.Diagnostics.Runtime;
 namespace MemTrace.Tool.HeapDumps.Dumps;
 
 /// <summary>Follows the references from the roots of a dump, breadth first, and writes what it reaches to a graph.</summary>
-internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLayouts layouts, HeapGraph graph)
+internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, ReferenceLayouts layouts, HeapGraph graph)
 {
     private const int ChunkBytes = 64 << 10;
     private const int ObjectsPerProgress = 1_000_000;
@@ -25,7 +25,7 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
     /// <param name="roots">Where the walk starts.</param>
     /// <param name="visit">Gets each live object once.</param>
     /// <param name="showProgress">Gets the number of objects so far.</param>
-    public void Read(DumpRoots roots, Action<ulong, TypeLayout> visit, Action<int> showProgress)
+    public void Read(DumpRoots roots, Action<ulong, ReferenceLayout> visit, Action<int> showProgress)
     {
         AddRoots(roots);
         var dependents = runtime
@@ -67,14 +67,14 @@ internal sealed class GraphReader(ClrRuntime runtime, DumpMemory memory, TypeLay
             Add(HeapGraph.Roots, address, graph.NumberOf(place));
     }
 
-    private void AddFields(int owner, ulong address, TypeLayout layout)
+    private void AddFields(int owner, ulong address, ReferenceLayout layout)
     {
         var content = Load(address, layout.BaseSize - memory.PointerSize);
         foreach (var slot in layout.Slots)
             Add(owner, MemoryMarshal.Read<nuint>(content[slot.Offset..]), slot.Place);
     }
 
-    private void AddElements(int owner, ulong address, TypeLayout layout)
+    private void AddElements(int owner, ulong address, ReferenceLayout layout)
     {
         var (stride, start) = (layout.ElementSize, address + (ulong)(layout.BaseSize - memory.PointerSize));
         var bytesPerChunk = Math.Max(1, ChunkBytes / stride) * stride;

@@ -6,8 +6,12 @@ namespace MemTrace.Tool.HeapDumps.Dumps;
 internal static class OldObjects
 {
     /// <summary>The bytes of those that no root leads to. They have died since, or their roots are missing from the dump.</summary>
-    public static long UnreachedBytes(ClrHeap heap, DumpMemory memory, TypeLayouts layouts, Func<ulong, bool> isLive) =>
-        heap.Segments.SelectMany(OldPartsOf).Sum(part => UnreachedBytesIn(part, memory, layouts, isLive));
+    public static long UnreachedBytes(
+        ClrHeap heap,
+        DumpMemory memory,
+        ReferenceLayouts layouts,
+        Func<ulong, bool> isLive
+    ) => heap.Segments.SelectMany(OldPartsOf).Sum(part => UnreachedBytesIn(part, memory, layouts, isLive));
 
     private static MemoryRange[] OldPartsOf(ClrSegment segment) =>
         segment.Kind switch
@@ -20,7 +24,7 @@ internal static class OldObjects
     private static long UnreachedBytesIn(
         MemoryRange part,
         DumpMemory memory,
-        TypeLayouts layouts,
+        ReferenceLayouts layouts,
         Func<ulong, bool> isLive
     )
     {

@@ -13,7 +13,7 @@ internal sealed class TraceTotals(ClrRuntime runtime)
     // A host reads its holders on a trace of its own, which is no trace of the program.
     private readonly HashSet<ulong> _privateRoots = [];
 
-    public void AddObject(ulong address, TypeLayout layout)
+    public void AddObject(ulong address, ReferenceLayout layout)
     {
         if (layout.Type.Name == s_traceType)
             _nodes.Add(runtime.Heap.GetObject(address, layout.Source));

@@ -4,7 +4,13 @@ using Microsoft.Diagnostics.Runtime;
 namespace MemTrace.Tool.HeapDumps.Dumps;
 
 /// <summary>Describes each type of a dump once.</summary>
-internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames names, DumpPlaces places, HeapGraph graph)
+internal sealed class ReferenceLayouts(
+    ClrHeap heap,
+    DumpMemory memory,
+    TypeNames names,
+    DumpPlaces places,
+    HeapGraph graph
+)
 {
     /// <summary>A background collection marks an object in the low bits of its pointer to its type.</summary>
     private const ulong MarkBits = 3;
@@ -12,11 +18,11 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
     private const string PausedMethod = "System.Runtime.CompilerServices.Continuation";
 
     private readonly TypeOutlines _outlines = new(names);
-    private readonly Dictionary<ulong, TypeLayout?> _ofMethodTables = [];
-    private readonly Dictionary<(ulong MethodTable, ulong ResumeInfo), TypeLayout> _ofAwaits = [];
+    private readonly Dictionary<ulong, ReferenceLayout?> _ofMethodTables = [];
+    private readonly Dictionary<(ulong MethodTable, ulong ResumeInfo), ReferenceLayout> _ofAwaits = [];
 
     /// <summary>Null if no object starts there. A gap between objects has the type <see cref="ClrHeap.FreeType"/>.</summary>
-    public TypeLayout? At(ulong address)
+    public ReferenceLayout? At(ulong address)
     {
         var methodTable = memory.PointerAt(address) & ~MarkBits;
         if (!_ofMethodTables.TryGetValue(methodTable, out var layout))
@@ -36,7 +42,7 @@ internal sealed class TypeLayouts(ClrHeap heap, DumpMemory memory, TypeNames nam
     }
 
     /// <summary>Under runtime async, methods with like variables share a type. Only the object tells where it has paused.</summary>
-    private TypeLayout AtAwait(TypeLayout shared, ulong methodTable, ulong resumeInfo)
+    private ReferenceLayout AtAwait(ReferenceLayout shared, ulong methodTable, ulong resumeInfo)
     {
         if (_ofAwaits.TryGetValue((methodTable, resumeInfo), out var known))
             return known;

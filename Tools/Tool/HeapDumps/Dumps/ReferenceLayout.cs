@@ -7,7 +7,7 @@ namespace MemTrace.Tool.HeapDumps.Dumps;
 /// <param name="Source">The type in the dump.</param>
 /// <param name="Type">The type in the graph.</param>
 /// <param name="Slots">Those of an object, or of one element of an array.</param>
-internal sealed record TypeLayout(ClrType Source, HeapType Type, ReferenceSlot[] Slots)
+internal sealed record ReferenceLayout(ClrType Source, HeapType Type, ReferenceSlot[] Slots)
 {
     public bool IsArray { get; } = Source.IsArray;
 
