@@ -88,7 +88,7 @@ internal static class ProgramCoverage
             .Where(comment => !SetupRules.Ids.Any(comment.StartsWith))
             .Except(holders.Select(Describe))
             .ToHashSet();
-        List<Place> places = [.. coverage.Copies, .. coverage.Counters];
+        List<JudgedPlace> places = [.. coverage.Copies, .. coverage.Counters];
 
         var verdicts = coverage.Copies.Select(place => VerdictOf(place, program)).ToList();
         if (expected.Count == 0)
@@ -105,7 +105,7 @@ internal static class ProgramCoverage
     }
 
     /// <summary>The verdict without the findings that the program has no comments for.</summary>
-    private static PlaceVerdict VerdictOf(Place place, StoredProgram program) =>
+    private static PlaceVerdict VerdictOf(JudgedPlace place, StoredProgram program) =>
         (place with { Findings = [.. place.Findings.Where(finding => !program.Ignores(finding))] }).Verdict;
 
     private static string Describe(Diagnostic finding) =>

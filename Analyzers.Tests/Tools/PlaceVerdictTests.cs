@@ -58,7 +58,7 @@ public sealed class PlaceVerdictTests
     private static string Class(string members) =>
         $"public sealed class C(Cache cache, Trace trace) : IDisposable {{ public void Dispose() {{ }} {members} }}";
 
-    private static string VerdictsOf(IEnumerable<Place> places) =>
+    private static string VerdictsOf(IEnumerable<JudgedPlace> places) =>
         string.Join(' ', places.Select(place => $"{place.Verdict}").Order());
 
     private static ProjectCoverage CoverageOf(string source)

@@ -12,7 +12,7 @@ internal sealed record Copy(SourceRange Place, PlaceVerdict Verdict, SourceRange
 {
     public bool IsCounter { get; init; }
 
-    public static Copy? Of(Place place, Compilation compilation, bool isCounter) =>
+    public static Copy? Of(JudgedPlace place, Compilation compilation, bool isCounter) =>
         SourceRange.Of(place.Location) is { } range
             ? new(range, place.Verdict, RentNameAt(place.Location, compilation)) { IsCounter = isCounter }
             : null;

@@ -56,7 +56,7 @@ internal sealed class CopyTally(SkippedCode skipped, FindingList list)
         }
     }
 
-    public List<Place> Places()
+    public List<JudgedPlace> Places()
     {
         var findings = _findings.ToLookup(pair => pair.Subject, pair => pair.PathFinding);
         var fields = _stores.ToLookup(store => store.From, store => store.Field);
@@ -65,7 +65,7 @@ internal sealed class CopyTally(SkippedCode skipped, FindingList list)
             all.TryAdd(site, (subject, _unshown.GetValueOrDefault(site)));
         return [.. all.Select(place => Join(place.Key, place.Value.Subject, place.Value.Gap))];
 
-        Place Join(SourceSite site, string subject, string? gap)
+        JudgedPlace Join(SourceSite site, string subject, string? gap)
         {
             if (skipped.ReasonAt(site.Location) is { } reason)
                 return new(site, subject, [], reason);

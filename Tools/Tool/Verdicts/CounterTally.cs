@@ -36,7 +36,7 @@ internal sealed class CounterTally(SkippedCode skipped, FindingList list)
     }
 
     /// <param name="shown">The findings of a build. One at the declaration of a counter says that it checks nothing.</param>
-    public List<Place> Places(List<Diagnostic> shown) =>
+    public List<JudgedPlace> Places(List<Diagnostic> shown) =>
         [.. _counters.Select(pair => PlaceOf(pair.Key, pair.Value, shown))];
 
     /// <summary>The member is the number itself, or has the helper object around it.</summary>
@@ -63,7 +63,7 @@ internal sealed class CounterTally(SkippedCode skipped, FindingList list)
         counter.HasSkippedCode |= type.DeclaringSyntaxReferences.Any(part => skipped.HasErrorsIn(part.GetSyntax()));
     }
 
-    private Place PlaceOf(ISymbol member, Counter counter, List<Diagnostic> shown)
+    private JudgedPlace PlaceOf(ISymbol member, Counter counter, List<Diagnostic> shown)
     {
         var gap = skipped.ReasonAt(counter.Site.Location)
             ?? (counter.HasSkippedCode ? "a member of its type does not compile" : null)

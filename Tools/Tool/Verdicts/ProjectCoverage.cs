@@ -11,7 +11,7 @@ namespace MemTrace.Tool.Verdicts;
 /// <summary>The verdicts of one project. No severity or suppression changes them.</summary>
 /// <param name="Copies">The places that acquire a copy.</param>
 /// <param name="Counters">The fields and properties with <c>[CountsMemory]</c>.</param>
-internal sealed record ProjectCoverage(IReadOnlyList<Place> Copies, IReadOnlyList<Place> Counters)
+internal sealed record ProjectCoverage(IReadOnlyList<JudgedPlace> Copies, IReadOnlyList<JudgedPlace> Counters)
 {
     /// <summary>Null if nothing is annotated, so that nothing can be checked.</summary>
     /// <param name="compilation">The project.</param>

@@ -8,7 +8,7 @@ namespace MemTrace.Tool.Verdicts;
 /// <param name="Subject">The same in words, such as <c>The copy from 'Cache.Take'</c>.</param>
 /// <param name="Findings">What the analysis has found about it. They may lie in other members.</param>
 /// <param name="Gap">Why the analysis has not judged it, or null.</param>
-internal sealed record Place(SourceSite Site, string Subject, IReadOnlyList<Diagnostic> Findings, string? Gap)
+internal sealed record JudgedPlace(SourceSite Site, string Subject, IReadOnlyList<Diagnostic> Findings, string? Gap)
 {
     public Location Location => Site.Location;
 
