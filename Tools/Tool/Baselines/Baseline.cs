@@ -30,7 +30,7 @@ internal static class Baseline
         return result with
         {
             Projects = [.. result.Projects.Select(Suppress)],
-            Accepted = Finding.Merge(files.SelectMany(pair => NewlyAccepted(pair.File, pair.Old))),
+            Accepted = ReportedFinding.Merge(files.SelectMany(pair => NewlyAccepted(pair.File, pair.Old))),
             Notes = [.. result.Notes, .. notes.DefaultIfEmpty("No warning needs a baseline.")],
         };
     }
@@ -48,7 +48,7 @@ internal static class Baseline
     }
 
     /// <summary>The findings of each entry that the old file did not accept.</summary>
-    private static IEnumerable<Finding> NewlyAccepted(CheckedBaseline file, List<BaselineEntry> old)
+    private static IEnumerable<ReportedFinding> NewlyAccepted(CheckedBaseline file, List<BaselineEntry> old)
     {
         var stored = old.ToLookup(entry => entry.Key);
         return from need in NeededIn(file)
@@ -97,7 +97,7 @@ internal static class Baseline
             Builds = [.. same.SelectMany(entry => entry.Builds).Distinct()],
         };
 
-    private static bool NeedsEntry(Finding finding) =>
+    private static bool NeedsEntry(ReportedFinding finding) =>
         finding is { IsWarningOrError: true, IsSuppressed: false, Member: not null, CountedAs: not null };
 
     private static ProjectResult Suppress(ProjectResult project)
@@ -117,7 +117,7 @@ internal static class Baseline
                 ],
             };
 
-        Finding Apply(Finding finding) =>
+        ReportedFinding Apply(ReportedFinding finding) =>
             entries.Contains((finding.Rule.Id, finding.Member)) ? finding with { IsSuppressed = true } : finding;
     }
 }

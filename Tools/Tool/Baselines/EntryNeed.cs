@@ -6,7 +6,7 @@ namespace MemTrace.Tool.Baselines;
 /// <param name="sightings">Each finding, once for each run that has it.</param>
 internal sealed class EntryNeed(List<EntryNeed.Sighting> sightings)
 {
-    public IEnumerable<Finding> Findings => sightings.Select(sighting => sighting.Finding);
+    public IEnumerable<ReportedFinding> Findings => sightings.Select(sighting => sighting.Finding);
 
     /// <summary>The most findings that the analyzer can count at once: those in one file, for one framework.</summary>
     public int Count =>
@@ -41,5 +41,5 @@ internal sealed class EntryNeed(List<EntryNeed.Sighting> sightings)
     /// <param name="Finding">The finding.</param>
     /// <param name="Target">The project and framework that has it.</param>
     /// <param name="Builds">All that a check must include to find it.</param>
-    internal sealed record Sighting(Finding Finding, Build Target, IReadOnlyList<Build> Builds);
+    internal sealed record Sighting(ReportedFinding Finding, Build Target, IReadOnlyList<Build> Builds);
 }

@@ -28,7 +28,7 @@ internal sealed record ProjectResult(string Path, IReadOnlyList<TargetResult> Ta
         : IsChecked ? "checked in part"
         : "not checked";
 
-    public List<Finding> Findings => Finding.Merge(Targets.SelectMany(target => target.Findings));
+    public List<ReportedFinding> Findings => ReportedFinding.Merge(Targets.SelectMany(target => target.Findings));
 
     public List<Copy> Copies => Copy.Merge(Targets.SelectMany(target => target.Copies));
 

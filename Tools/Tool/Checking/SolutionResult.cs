@@ -10,7 +10,7 @@ namespace MemTrace.Tool.Checking;
 internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult> Projects, IReadOnlyList<string> Notes)
 {
     /// <summary>The warnings that this run has added to the baseline.</summary>
-    public IReadOnlyList<Finding> Accepted { get; init; } = [];
+    public IReadOnlyList<ReportedFinding> Accepted { get; init; } = [];
 
     /// <summary>The entries of the baseline files of the checked projects.</summary>
     public IReadOnlyList<BaselineEntry> Baseline { get; init; } = [];
@@ -37,11 +37,11 @@ internal sealed record SolutionResult(string Folder, IReadOnlyList<ProjectResult
         Projects.All(project => project.Problems.Count == 0) && Projects.Any(project => project.IsChecked);
 
     /// <summary>Each finding once, also that of a file which several projects compile. Includes suppressed findings.</summary>
-    public List<Finding> Findings => Finding.Merge(Projects.SelectMany(project => project.Findings));
+    public List<ReportedFinding> Findings => ReportedFinding.Merge(Projects.SelectMany(project => project.Findings));
 
     public int Count(PlaceVerdict verdict) => Projects.Sum(project => project.Count(verdict));
 
-    public List<Finding> Shown(bool listsUndecided) =>
+    public List<ReportedFinding> Shown(bool listsUndecided) =>
         Findings.FindAll(finding => !finding.IsSuppressed && (listsUndecided || !finding.IsDoubt));
 
     public int ExitCodeFor(FailOn failOn)

@@ -23,7 +23,7 @@ internal sealed class UnfixedReasons
             Add(warning, reason);
     }
 
-    public string Of(Finding warning) =>
+    public string Of(ReportedFinding warning) =>
         _ofFiles.GetValueOrDefault((warning.Rule.Id, warning.Place?.Path))
         ?? _ofWarnings.GetValueOrDefault((warning.Rule.Id, warning.Place))
         ?? "No fix applies to this code.";

@@ -21,7 +21,7 @@ internal sealed class WatchPass(FallbackWatches watches)
     public Task<Solution> RunAsync(Solution solution) => watches.ApplyAsync(solution, _warnings.Values);
 
     /// <summary>The line that follows the reason why a warning has no exact fix, after a line break. Empty if it is about no field.</summary>
-    public async Task<string> RemarkOnAsync(Finding warning) =>
+    public async Task<string> RemarkOnAsync(ReportedFinding warning) =>
         _warnings.TryGetValue((warning.Rule.Id, warning.Place), out var fault)
         && await watches.RefusalAsync(fault) is { } refusal
             ? $"\n{refusal}"

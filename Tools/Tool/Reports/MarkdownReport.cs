@@ -52,7 +52,7 @@ internal static partial class MarkdownReport
             output.WriteLine($"\n{scope.Summary}");
     }
 
-    private static void WriteFinding(Finding finding, string folder, TextWriter output)
+    private static void WriteFinding(ReportedFinding finding, string folder, TextWriter output)
     {
         var position = finding.Place is null ? "" : $" in {Escape(finding.Place.PositionFrom(folder))}";
         output.WriteLine(

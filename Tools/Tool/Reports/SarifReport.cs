@@ -79,7 +79,7 @@ internal sealed class SarifReport(SolutionResult result)
         };
     }
 
-    private object ResultOf(Finding finding)
+    private object ResultOf(ReportedFinding finding)
     {
         var (place, fingerprint) = (finding.Place ?? ProjectWith(finding), FingerprintOf(finding));
         var steps = finding.Steps.Select(step => new
@@ -125,7 +125,7 @@ internal sealed class SarifReport(SolutionResult result)
     }
 
     /// <summary>Code scanning refuses a result without a location.</summary>
-    private SourceRange ProjectWith(Finding finding) =>
+    private SourceRange ProjectWith(ReportedFinding finding) =>
         new(
             result
                 .Projects.First(project => project.Findings.Exists(own => own.Identity.Equals(finding.Identity)))
@@ -157,7 +157,7 @@ internal sealed class SarifReport(SolutionResult result)
     }
 
     /// <summary>It has no line number and no white space, so it stays the same when code moves or is indented.</summary>
-    private string FingerprintOf(Finding finding)
+    private string FingerprintOf(ReportedFinding finding)
     {
         var code = string.Concat(
             (finding.Place?.SourceLine ?? finding.Message).Where(letter => !char.IsWhiteSpace(letter))

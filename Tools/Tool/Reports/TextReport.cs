@@ -58,7 +58,7 @@ internal sealed class TextReport(TextWriter output, string folder, bool hasColor
             output.WriteLine(Words.Printable(note));
     }
 
-    private void Print(IEnumerable<Finding> findings)
+    private void Print(IEnumerable<ReportedFinding> findings)
     {
         foreach (var finding in findings.Where(finding => _printed.Add(finding.Identity)))
         {

@@ -12,7 +12,7 @@ internal static class Words
 
     public static string Count(long count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
-    public static string SeverityOf(Finding finding) => finding.Severity.ToString().ToLowerInvariant();
+    public static string SeverityOf(ReportedFinding finding) => finding.Severity.ToString().ToLowerInvariant();
 
     /// <summary>The first details of a problem, with paths relative to the folder.</summary>
     public static IEnumerable<string> DetailsOf(ProjectProblem problem, string folder)
@@ -66,7 +66,7 @@ internal static class Words
     }
 
     /// <summary>A finding on one line, without its steps.</summary>
-    public static string Brief(Finding finding, string folder) =>
+    public static string Brief(ReportedFinding finding, string folder) =>
         $"{finding.Place?.PositionFrom(folder)}: {finding.Rule.Id}: {finding.Message}";
 
     /// <summary>One line, without characters that a terminal or a viewer would act on.</summary>

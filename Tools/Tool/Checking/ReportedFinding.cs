@@ -14,7 +14,7 @@ namespace MemTrace.Tool.Checking;
 /// <param name="Place">Null if it is about the whole project.</param>
 /// <param name="Steps">Its path.</param>
 /// <param name="Member">The documentation ID of the member or type that has it. Null outside of C# declarations.</param>
-internal sealed record Finding(
+internal sealed record ReportedFinding(
     DiagnosticDescriptor Rule,
     DiagnosticSeverity Severity,
     string Message,
@@ -77,7 +77,7 @@ internal sealed record Finding(
             : null
         );
 
-    public static Finding Of(Diagnostic diagnostic, Compilation compilation) =>
+    public static ReportedFinding Of(Diagnostic diagnostic, Compilation compilation) =>
         new(
             diagnostic.Descriptor,
             diagnostic.Severity,
@@ -102,7 +102,7 @@ internal sealed record Finding(
         };
 
     /// <summary>Each finding once, the most severe first. It stays suppressed only if it is suppressed everywhere.</summary>
-    public static List<Finding> Merge(IEnumerable<Finding> findings) =>
+    public static List<ReportedFinding> Merge(IEnumerable<ReportedFinding> findings) =>
         [
             .. findings
                 .OrderBy(finding => finding.IsSuppressed)
