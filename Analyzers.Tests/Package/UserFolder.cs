@@ -8,8 +8,12 @@ internal sealed class UserFolder : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    public UserFolder() =>
+    public UserFolder()
+    {
+        // Without it, the SDK finds no folder for the build of a file-based app.
+        Directory.CreateDirectory(Home);
         Write("nuget.config", "<configuration><packageSources><clear /></packageSources></configuration>");
+    }
 
     public string Path => _folder.Path;
 
