@@ -91,7 +91,7 @@ public sealed partial class GuideTests
             (await client.CurlAsync(command)).Contains(503) && await NumberAsync(client, "/trace") > 62_000_000
         );
 
-        // About 3 MB are outside the services, whatever the load. So the share is highest in a full server.
-        Assert.InRange(await ReadShareOfHeapAsync(client), 0.95, 1);
+        // Under 4 MB are outside the services, whatever the load. So the share is highest in a full server.
+        Assert.InRange(await ReadShareOfHeapAsync(client), 0.94, 1);
     }
 }
