@@ -189,6 +189,16 @@ public sealed class HolderGrowthTests : WatchTest
     }
 
     [Fact]
+    public void SegmentsOfAQueue_AreNotInTheMessage()
+    {
+        var queue = new System.Collections.Concurrent.ConcurrentQueue<byte[]>();
+
+        MemoryGrowth growth = Root.Repeat(() => queue.Enqueue(new byte[1000]), queue);
+
+        Assert.Matches(@"^\S+ grows by [\d,]+ bytes with each run: 1 Byte\[\]\.\n", growth.Failure());
+    }
+
+    [Fact]
     public void LeakOfEveryTenthRun_IsFound()
     {
         int run = 0;

@@ -6,6 +6,7 @@ namespace MemTrace;
 internal static class GrowthMessage
 {
     private const int MaxNames = 8;
+    private const double MinShareOfRareType = 0.05;
 
     public static IEnumerable<string> ForRows(GrowingHolder[] rows, int runs)
     {
@@ -42,11 +43,15 @@ internal static class GrowthMessage
     {
         // New objects need a longer array to hold them. That is worth a word only if it is most of the growth.
         bool hasNewObjects = row.Types.Where(IsNew).Sum(type => type.BytesPerRun) > row.BytesPerRun / 2;
-        string[] types = [.. row.Types.Where(type => !hasNewObjects || IsNew(type)).Select(type => type.ToString())];
+        string[] types = [.. row.Types.Where(type => !hasNewObjects || IsWorthAWord(type)).Select(type => $"{type}")];
         string growth = $"{row.Name} grows by {Format(row.BytesPerRun)} bytes with each run";
         return row.Name == HolderNames.RestOfHeap ? $"{growth}." : $"{growth}: {Join(", ", types)}.";
 
         static bool IsNew(GrowingType type) => type.CountPerRun > 0;
+
+        // A queue holds them in a further segment now and then.
+        bool IsWorthAWord(GrowingType type) =>
+            IsNew(type) && (type.CountPerRun >= 1 || type.BytesPerRun >= row.BytesPerRun * MinShareOfRareType);
     }
 
     public static string Format(double number) =>
