@@ -72,6 +72,12 @@ public sealed partial class GuideTests
             Assert.InRange((long)row["bytes"]!, tiles * TileBytes * 0.95, tiles * TileBytes * 1.05);
         }
 
+        // Without the source, only the container shows that 'Mirror' is no part of the class that it is injected into.
+        Write("elsewhere/heap.json", "");
+        var withoutSource = await tool.RunAsync($"{Folder}/elsewhere", Arguments(command));
+        Assert.Contains("Mirror._outbox", withoutSource.EndedWith(0).Output);
+        Assert.Contains("\"Server.Mirror._outbox\"", Read("elsewhere/heap.json"));
+
         Assert.Empty(Directory.GetFiles(tool.PathOf("tmp"), "*.dmp", SearchOption.AllDirectories));
     }
 }

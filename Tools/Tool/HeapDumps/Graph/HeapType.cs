@@ -15,6 +15,10 @@ internal sealed class HeapType(string name)
     /// <summary>The solution declares it, and it is enumerable.</summary>
     public bool IsOwnCollection { get; init; }
 
+    /// <summary>It is a part of .NET's service container.</summary>
+    public bool IsOfContainer { get; } =
+        name.StartsWith("Microsoft.Extensions.DependencyInjection.", StringComparison.Ordinal);
+
     /// <summary>Null unless it is a class that the user has written, and has references.</summary>
     public ClassShape? Shape { get; init; }
 

@@ -32,8 +32,14 @@ internal sealed class Services(HeapGraph graph)
             return byIsInner[false];
 
         var isBelowAField = MarkBelow(byIsInner[false]);
-        return byIsInner[false].Concat(byIsInner[true].Where(node => !isBelowAField[node]));
+        var singletons = FindSingletons();
+        return byIsInner[false]
+            .Concat(byIsInner[true].Where(node => !isBelowAField[node] || singletons.Contains(node)));
     }
+
+    /// <summary>A service is no part of the classes that it is injected into. A recount reaches it from its container too.</summary>
+    private HashSet<int> FindSingletons() =>
+        [.. Enumerable.Range(0, graph.Count).Where(node => graph.TypeOf(node).IsOfContainer).SelectMany(AllTargetsOf)];
 
     /// <summary>What the fields of some objects and the static fields keep, through the program's objects and through collections.</summary>
     private bool[] MarkBelow(IEnumerable<int> services)
