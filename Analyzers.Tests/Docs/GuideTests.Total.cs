@@ -30,7 +30,7 @@ public sealed partial class GuideTests
         await ServeAsync(async client =>
         {
             await SeeHoldersAsync(client);
-            Assert.InRange(await ReadShareOfHeapAsync(client), 0.93, 1);
+            await AssertTraceHasTheHeapAsync(client);
         });
         await ServeAsync(ReachLimitAsync);
     }
@@ -91,7 +91,13 @@ public sealed partial class GuideTests
             (await client.CurlAsync(command)).Contains(503) && await NumberAsync(client, "/trace") > 62_000_000
         );
 
-        // Under 4 MB are outside the services, whatever the load. So the share is highest in a full server.
-        Assert.InRange(await ReadShareOfHeapAsync(client), 0.94, 1);
+        await AssertTraceHasTheHeapAsync(client);
+    }
+
+    /// <summary>The framework, the page and the last reading keep about 4 MB outside the services, whatever the load.</summary>
+    private static async Task AssertTraceHasTheHeapAsync(TileClient client)
+    {
+        var (trace, live) = (await NumberAsync(client, "/trace"), await NumberAsync(client, "/live"));
+        Assert.InRange(live - trace, 0, 5_000_000);
     }
 }
