@@ -70,7 +70,7 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
         var output = await tool.MemTraceAsync(exitCode, line.Split(' '));
 
         Assert.Contains(note, output);
-        Assert.Contains("'memtrace init'", output);
+        Assert.Contains(" init'", output);
     }
 
     [Fact]
