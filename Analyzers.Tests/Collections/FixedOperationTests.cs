@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Collections;
 
-/// <summary>For each member that changes a collection, a class is fixed or refused. A fixed class behaves as before, and counts what it holds.</summary>
+/// <summary>For each member that changes a collection, a class is counted, watched or refused. It behaves as before, and a count equals what it holds.</summary>
 public sealed class FixedOperationTests
 {
     private static readonly List<(TestedCollection Collection, MemberCall Call)> s_changes =
@@ -67,13 +67,15 @@ public sealed class FixedOperationTests
         if (text == source)
             return false;
         TestContext.Current.TestOutputHelper!.WriteLine(text);
-        Assert.Contains("_heldBytes", text);
+        bool isCounted = text.Contains("_heldBytes");
+        Assert.NotEqual(isCounted, text.Contains(".Watch"));
         var (before, after) = (
             await OperationRun.OfAsync(await original.LoadAsync()),
             await OperationRun.OfAsync(await workspace.LoadAsync())
         );
         Assert.Equal(before.Log, after.Log);
-        Assert.Empty(after.Miscounts);
-        return true;
+        if (isCounted)
+            Assert.Empty(after.Miscounts);
+        return isCounted;
     }
 }

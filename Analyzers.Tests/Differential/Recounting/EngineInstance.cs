@@ -15,9 +15,11 @@ internal sealed class EngineInstance
         """;
 
     private readonly FieldInfo _defaultTrace;
+    private readonly string[] _watchedFields;
 
-    public EngineInstance(Assembly assembly, Random random)
+    public EngineInstance(Assembly assembly, string[] watchedFields, Random random)
     {
+        _watchedFields = watchedFields;
         Type host = assembly.GetType("Host")!;
         Peer = (RandomPeer)Activator.CreateInstance(host, random)!;
         _defaultTrace = host.GetField("Root")!;
@@ -34,6 +36,8 @@ internal sealed class EngineInstance
 
     public object[] Services { get; }
 
+    public bool HasWatch => _watchedFields is not [];
+
     /// <summary>What the program's readers see: its own total, and the default trace. A counter without a reader is no count.</summary>
     public long ReadCount()
     {
@@ -41,7 +45,20 @@ internal sealed class EngineInstance
         foreach (MemoryTrace root in Services.Append(trace).OfType<MemoryTrace>())
             root.Measure();
         long own = (long?)Engine.GetType().GetProperty("Bytes")?.GetValue(Engine) ?? 0;
-        return own + (trace?.TotalBytes ?? 0);
+        return own + (trace?.TotalBytes ?? 0) - ReadOverheadOfWatches(trace);
+    }
+
+    /// <summary>A watch also measures the collection and the headers of its objects, which no exact count has.</summary>
+    private long ReadOverheadOfWatches(MemoryTrace? trace)
+    {
+        if (!HasWatch)
+            return 0;
+        MemoryTrace parent = Services.OfType<MemoryTrace>().FirstOrDefault() ?? trace!;
+        long measured = _watchedFields.Sum(field => parent.Child($"Engine.{field}").TotalBytes);
+        var values = _watchedFields.Select(field =>
+            Engine.GetType().GetField(field, BufferWalk.Members)!.GetValue(Engine)
+        );
+        return Math.Max(0, measured - BufferWalk.From(values, Services).Sum(buffer => buffer.Length));
     }
 
     public bool HasNegativeAccount() =>

@@ -80,12 +80,15 @@ internal sealed class EngineRun(EngineProgram program, EngineInstance instance, 
             instance.HasNegativeAccount(),
             instance.Peer.Reads.Count
         );
+
+        // A watch measures its field, and not what a waiting call has taken out of it.
+        HashSet<byte[]> owedInFlight = instance.HasWatch ? [] : inFlight;
         _readings.Add(() =>
             new(
                 showsContent ? $"{step}, {stored.Sum(buffer => buffer.Length)} in fields" : step,
                 counted,
                 Least: stored
-                    .Union(inFlight.Intersect(instance.Peer.Reads.Skip(earlierReads)))
+                    .Union(owedInFlight.Intersect(instance.Peer.Reads.Skip(earlierReads)))
                     .Sum(buffer => buffer.Length),
                 Most: stored.Union(inFlight).Sum(buffer => buffer.Length + program.Overhead),
                 isNegative

@@ -41,8 +41,12 @@ internal sealed record Recount(List<Reading> Readings)
         try
         {
             var assembly = context.LoadFromStream(image);
+            var watches = Regex.Matches(source, @"Child\(""Engine\.(\w+)""\)\s*\.Watch\b");
+            string[] watched = [.. watches.Select(watch => watch.Groups[1].Value).Distinct()];
             var lives = Enumerable.Range(0, Lives).Select(life => new Random(life));
-            return new([.. lives.SelectMany(random => new EngineRun(program, new(assembly, random), random).Run())]);
+            return new([
+                .. lives.SelectMany(random => new EngineRun(program, new(assembly, watched, random), random).Run()),
+            ]);
         }
         finally
         {

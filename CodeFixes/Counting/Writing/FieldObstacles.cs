@@ -56,6 +56,7 @@ internal static class FieldObstacles
     }
 
     /// <summary>Why a field that no account in scope follows cannot get a count of all its elements, or null.</summary>
+    /// <remarks>The holder analysis also sees a count that another class makes before it passes an element on.</remarks>
     public static string? OfFirstCount(Fault fault, ISymbol field) =>
         fault.HolderFacts.HasCountedStore ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
 
@@ -69,7 +70,6 @@ internal static class FieldObstacles
     public static string? OfWatch(Fault fault, ISymbol field) =>
         IsPartlyCounted(fault, field) ? CountedTwice : OfFirstCount(fault, field);
 
-    /// <summary>The holder analysis also sees a count that another class makes before it hands an element over.</summary>
     /// <summary>
     /// Whether an account has some elements of a field already: they come with a count, or are subtracted here or in a later field.
     /// An addition alone does not show that, because it may be for another store of the same bytes.
@@ -94,16 +94,24 @@ internal static class FieldObstacles
                 : SourcesWithoutSubtraction(fault, pairing, stage);
     }
 
-    /// <summary>A subtraction from any account that measures a removed element, and undoes no addition of its own function.</summary>
+    /// <summary>
+    /// A subtraction from any account that measures a removed or replaced element, or the field that is about to lose it.
+    /// It undoes no addition of its own function.
+    /// </summary>
     private static AccountUpdate? SubtractionOfElement(Fault fault, List<CollectionChange> changes) =>
         (
             from removal in changes
-            where removal is { Removes: true, Inserts: false }
+            where removal.Removes
             let element = new RemovedElement(fault, removal)
             from update in fault.Updates
-            where !update.Adds && element.IsReadBy(update.Amount) && !UpdateObstacles.UndoesAddition(fault, update)
+            where !update.Adds
+            where element.IsReadBy(update.Amount) || ReadsField(fault, update.Amount, removal.Store)
+            where !UpdateObstacles.UndoesAddition(fault, update)
             select update
         ).FirstOrDefault();
+
+    private static bool ReadsField(Fault fault, ExpressionSyntax amount, ISymbol field) =>
+        Substitution.UsesOf(fault, field).Any(amount.Contains);
 
     /// <summary>Whether a use of a field is in a <c>[CountsMemory]</c> getter, a gauge or a watch.</summary>
     private static bool IsInTotal(Fault fault, ExpressionSyntax use) =>
