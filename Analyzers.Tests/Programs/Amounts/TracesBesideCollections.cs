@@ -477,3 +477,53 @@ namespace ElementIsQueuedAgainAndSubtracted.Correct
         }
     }
 }
+
+namespace LeaseBesideAQueue.Correct
+{
+    public interface IPages
+    {
+        [LendsMemory(GrowingOnly = true)]
+        byte[] Get(int id);
+    }
+
+    public sealed class Budget(MemoryTrace trace)
+    {
+        public void Charge([ReportsMemory] long bytes) => trace.Add(bytes);
+
+        public void Refund([ReleasesMemory] long bytes) => trace.Subtract(bytes);
+
+        public Lease Reserve([ReportsMemory] long bytes)
+        {
+            Charge(bytes);
+            return new Lease(this, bytes);
+        }
+    }
+
+    public sealed class Lease(Budget budget, long bytes) : IDisposable
+    {
+        private long _bytes = bytes;
+
+        public void Dispose() => budget.Refund(Interlocked.Exchange(ref _bytes, 0));
+    }
+
+    public sealed class Outbox(IPages pages, Budget budget, Stream peer)
+    {
+        private readonly Queue<byte[]> _pending = new();
+
+        public void Add(int id)
+        {
+            byte[] page = pages.Get(id);
+            budget.Charge(page.Length);
+            _pending.Enqueue(page);
+        }
+
+        public void Drop() => budget.Refund(_pending.Dequeue().Length);
+
+        public async Task ReplyAsync(int id)
+        {
+            byte[] page = pages.Get(id);
+            using var lease = budget.Reserve(page.Length);
+            await peer.WriteAsync(page);
+        }
+    }
+}

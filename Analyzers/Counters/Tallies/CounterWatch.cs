@@ -53,7 +53,9 @@ internal abstract class CounterWatch : Check
             how.Counter is null
             && path.Arguments() is [_, Symbol trace]
             && trace.Field == path.Explorer.Options.Counter!.Counter;
-        if (isTrace)
+
+        // A lease in a 'using' takes its amount back, so that is for no element.
+        if (isTrace && how.Lease != LeaseUse.Checked)
             Count(path, path.Instruction.Op == OpCode.Release ? amount.Times(-1) : amount);
     }
 
