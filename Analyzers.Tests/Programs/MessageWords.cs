@@ -35,7 +35,8 @@ internal static partial class MessageWords
         SyntaxFacts.GetKeywordKind(quoted) != SyntaxKind.None
         || s_publicNames.Contains(quoted)
         || IsAdvisedCall(quoted, source)
-        || Letters(source).Contains(Letters(TypeOrEllipsis().Replace(quoted, "")), StringComparison.Ordinal);
+        || Letters(ExpectedFinding().Replace(source, ""))
+            .Contains(Letters(TypeOrEllipsis().Replace(quoted, "")), StringComparison.Ordinal);
 
     /// <summary>The program lacks the call that repairs it, but must have its variables.</summary>
     private static bool IsAdvisedCall(string quoted, string source) =>
@@ -46,6 +47,9 @@ internal static partial class MessageWords
 
     [GeneratedRegex(@"^(?<variable>\w+)\.(Report(\((?<variable>\w+)\))?|Dispose\(\))$")]
     private static partial Regex AdvisedCall();
+
+    [GeneratedRegex(@"// MT\d.*")]
+    private static partial Regex ExpectedFinding();
 
     [GeneratedRegex("from '[^']*'|'[^']*' stands for")]
     private static partial Regex Origin();

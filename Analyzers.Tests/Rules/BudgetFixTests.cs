@@ -49,7 +49,11 @@ public sealed class BudgetFixTests
 
         Assert.StartsWith("Count the copy in 'budget (Area.Query)'", actions[0].Title);
         Assert.StartsWith("Count the copy in 'budget (Area.Backup)'", actions[1].Title);
-        Assert.False(await workspace.FormatAsync("MT1010"));
+
+        await workspace.FormatAsync("MT1010");
+
+        Assert.DoesNotContain("budget.Charge(", await workspace.TextAsync());
+        Assert.Contains(".Watch", await workspace.TextAsync());
     }
 
     [Fact]
