@@ -527,3 +527,31 @@ namespace LeaseBesideAQueue.Correct
         }
     }
 }
+
+namespace CountedAfterAnUnboundedWrite.Undecided
+{
+    public interface IPages
+    {
+        [LendsMemory(GrowingOnly = true)]
+        byte[] Get(int id);
+    }
+
+    public sealed class Outbox(IPages pages, MemoryTrace trace)
+    {
+        private readonly System.Threading.Channels.Channel<byte[]> _pending =
+            System.Threading.Channels.Channel.CreateUnbounded<byte[]>();
+
+        public void Add(int id)
+        {
+            byte[] page = pages.Get(id);
+            _pending.Writer.TryWrite(page); // MT5001
+            trace.Add(page.Length);
+        }
+
+        public void Drop()
+        {
+            if (_pending.Reader.TryRead(out var page))
+                trace.Subtract(page.Length);
+        }
+    }
+}

@@ -22,6 +22,9 @@ internal sealed class CopyLog
     /// <summary>Some path has copied payload into an object of the caller, which has to judge that.</summary>
     public bool FillsArgument { get; set; }
 
+    /// <summary>The additions that open no charge on some path, because that path has stored their bytes.</summary>
+    public HashSet<Acquisition> StoredBeforeCharge { get; } = [];
+
     /// <summary>What some path has done to a copy from each source.</summary>
     public Dictionary<Acquisition, Progress> Settled { get; } = [];
 

@@ -30,7 +30,11 @@ internal static class Charges
         anchors.ForEach(anchor => state.Set(anchor, link, null));
         var recipient = PassedValues.Of(state, SourcesOf(state, added.Amount));
         if (recipient == Recipient.Storage)
+        {
+            path.Copies.StoredBeforeCharge.Add(source);
             return;
+        }
+
         var charge = new Symbol(SymbolSource.Copy, how.Type) { Range = Interval.NotNull };
         Acquiring.MakeRoom(path, origin, layout);
         path.Copies.Acquisitions.Add((source, path.Node));
