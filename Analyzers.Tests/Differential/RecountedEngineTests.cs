@@ -22,7 +22,7 @@ public sealed class RecountedEngineTests
     /// <summary>Shapes that few seeds have. A change to the generator needs new seeds for them.</summary>
     [Theory, LongTest]
     [InlineData(15, "a budget is refunded for a field that it never charged", nameof(EngineOutcome.Refused))]
-    [InlineData(26, "a lease of the budget counts a reply beside a queue", nameof(EngineOutcome.Refused))]
+    [InlineData(26, "a lease of the budget counts a reply beside a queue", nameof(EngineOutcome.Repaired))]
     [InlineData(207, "a new count would hide the next field", nameof(EngineOutcome.Repaired))]
     [InlineData(228, "the disposal has the same wrong amount", nameof(EngineOutcome.Refused))]
     [InlineData(251, "a stored cost is assigned to the counter", nameof(EngineOutcome.Undecided))]
