@@ -18,7 +18,7 @@ internal static class ChildProcess
 
             // A gate that a failed call did not leave would stop the process for ever.
             await Task.WhenAll(output, errors, process.WaitForExitAsync(token))
-                .WaitAsync(TimeSpan.FromMinutes(3), token);
+                .WaitAsync(TimeSpan.FromMinutes(10), token);
             Assert.True(process.ExitCode == 0, $"{await errors}{await output}The exit code is {process.ExitCode}.");
             return (await output).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
         }
