@@ -92,7 +92,11 @@ internal static class Substitution
     public static IEnumerable<ExpressionSyntax> UsesOf(Fault fault, ISymbol symbol) =>
         UsesIn(fault.Type, fault.Source.Model, symbol, fault.CancellationToken);
 
-    /// <summary>The same for any code.</summary>
+    /// <summary>Whether a part of the type around a finding names a symbol.</summary>
+    public static bool IsUsedIn(Fault fault, ISymbol symbol, SyntaxNode part) =>
+        UsesOf(fault, symbol).Any(part.Contains);
+
+    /// <summary>The expressions that name a symbol in any code.</summary>
     public static IEnumerable<ExpressionSyntax> UsesIn(
         SyntaxNode code,
         SemanticModel model,

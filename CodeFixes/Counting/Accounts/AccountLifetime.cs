@@ -45,5 +45,5 @@ internal static class AccountLifetime
                 ?? Substitution.ValueOf(fault, update.Amount)
                 ?? update.Amount
             )
-            .Any(content => Substitution.UsesOf(fault, field).Any(content.Contains));
+            .Any(content => Substitution.IsUsedIn(fault, field, content));
 }

@@ -126,14 +126,10 @@ internal sealed class Pairing(Fault fault, Account account)
     }
 
     /// <summary><c>_bytes -= _pending.Sum(item =&gt; item.Length);</c> belongs to no <c>Clear</c> of another field, however near that is.</summary>
-    private static bool IsSumOfOtherField(Fault fault, AccountUpdate update, ISymbol store)
-    {
-        return update.SummandIn(fault) is not null
-            && !IsRead(store)
-            && fault.Changes.Exists(other => IsRead(other.Store));
-
-        bool IsRead(ISymbol field) => Substitution.UsesOf(fault, field).Any(update.Amount.Contains);
-    }
+    private static bool IsSumOfOtherField(Fault fault, AccountUpdate update, ISymbol store) =>
+        update.SummandIn(fault) is not null
+        && !Substitution.IsUsedIn(fault, store, update.Amount)
+        && fault.Changes.Exists(other => Substitution.IsUsedIn(fault, other.Store, update.Amount));
 
     /// <summary>The length of the smallest piece of code that has both. A change on the other side of an <c>else</c> is farthest.</summary>
     private static int Distance(AccountUpdate update, CollectionChange change)

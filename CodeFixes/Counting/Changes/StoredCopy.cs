@@ -72,7 +72,7 @@ internal sealed record StoredCopy(CollectionChange Change, ITypeSymbol Type, Lis
     private static bool IsDestination(Fault fault, IdentifierNameSyntax name) =>
         fault.Subject == SubjectKind.Payload
         && Substitution.ValueOf(fault, name) is ArrayCreationExpressionSyntax or BaseObjectCreationExpressionSyntax
-        && Substitution.UsesOf(fault, fault.SymbolOf(name)!).Any(fault.Acquisition.Contains);
+        && Substitution.IsUsedIn(fault, fault.SymbolOf(name)!, fault.Acquisition);
 
     /// <summary>Without nullable annotations, any other insertion may store null.</summary>
     private static bool MayHoldNull(Fault fault, CollectionChange change, ITypeSymbol type) =>

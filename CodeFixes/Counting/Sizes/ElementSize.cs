@@ -95,7 +95,7 @@ internal sealed record ElementSize(string Text)
                 .FirstOrDefault(outer => outer is InvocationExpressionSyntax or IsPatternExpressionSyntax),
             _ => origin,
         };
-        return read is not null && Substitution.UsesOf(fault, change.Store).Any(read.Contains) ? read : null;
+        return read is not null && Substitution.IsUsedIn(fault, change.Store, read) ? read : null;
     }
 
     /// <summary>Whether the size tests <see cref="Value"/> for null.</summary>

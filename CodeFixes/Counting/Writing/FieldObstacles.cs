@@ -105,13 +105,10 @@ internal static class FieldObstacles
             let element = new RemovedElement(fault, removal)
             from update in fault.Updates
             where !update.Adds
-            where element.IsReadBy(update.Amount) || ReadsField(fault, update.Amount, removal.Store)
+            where element.IsReadBy(update.Amount) || Substitution.IsUsedIn(fault, removal.Store, update.Amount)
             where !UpdateObstacles.UndoesAddition(fault, update)
             select update
         ).FirstOrDefault();
-
-    private static bool ReadsField(Fault fault, ExpressionSyntax amount, ISymbol field) =>
-        Substitution.UsesOf(fault, field).Any(amount.Contains);
 
     /// <summary>Whether a use of a field is in a <c>[CountsMemory]</c> getter, a gauge or a watch.</summary>
     private static bool IsInTotal(Fault fault, ExpressionSyntax use) =>
