@@ -18,7 +18,7 @@ public sealed class FixedOperationTests
     public static TheoryData<string, string, bool> Changes =>
         [
             .. from hasEntries in (bool[])[false, true]
-            from change in s_changes
+            from change in LongTests.Thin(s_changes)
             select (change.Collection.Name, change.Call.Name, hasEntries),
         ];
 

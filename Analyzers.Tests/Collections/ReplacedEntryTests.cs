@@ -15,7 +15,7 @@ public sealed class ReplacedEntryTests
         ["Interlocked.Add(ref _bytes, page.Data.Length - old.Data.Length);"],
     ];
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 80))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 80))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

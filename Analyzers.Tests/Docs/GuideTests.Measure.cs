@@ -9,7 +9,7 @@ public sealed partial class GuideTests
 
     private static readonly string[] s_measuredFiles = ["Server/Mirror.cs", "Server/History.cs", "Tiles/TileCache.cs"];
 
-    [Fact]
+    [Fact, ReleaseTest]
     public async Task MeasuredFields_AreWatched_AndLeaveTheBaseline()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Dumps are tested only on Linux.");

@@ -12,7 +12,7 @@ public sealed partial class GuideTests
     private const string Filling = "Fill the heap";
     private const string RecountingPage = "docs/reference/runtime/recounting.md";
 
-    [Fact]
+    [Fact, ReleaseTest]
     public async Task Host_NeedsNoOtherStep_AndTakesALimit()
     {
         await StartWithAsync("WatchedServer");
@@ -35,7 +35,7 @@ public sealed partial class GuideTests
         await ServeAsync(ReachLimitAsync);
     }
 
-    [Fact]
+    [Fact, ReleaseTest]
     public async Task ProgramWithoutAHost_PrintsWhatTheReferenceShows()
     {
         var blocks = CodeBlock.Under(RecountingPage, "Without a web host");

@@ -116,7 +116,7 @@ public sealed partial class GuideTests(InstalledTool tool)
     }
 
     /// <summary>The copy has no baseline, so <c>History</c> has its warning.</summary>
-    [Fact]
+    [Fact, ReleaseTest]
     public async Task OtherAnswers_WatchOneHolder_AndAcceptAnother()
     {
         await StartWithAsync("AnsweredServer");

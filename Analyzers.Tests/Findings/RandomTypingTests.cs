@@ -20,9 +20,9 @@ public sealed class RandomTypingTests
             .Where(program => program.Annotations is [] && program.Options.Count == 0),
     ];
 
-    private static readonly int s_parts = LongTests.AreEnabled ? 8 : 120;
+    private static readonly int s_parts = LongTests.AreWhole ? 8 : 120;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreEnabled ? 12 : 2)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreWhole ? 12 : 2)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -87,7 +87,7 @@ public sealed class RandomTypingTests
     {
         var programs = s_programs.Where(program => program.Source.Contains("Exception(\"", StringComparison.Ordinal));
         List<bool> carried = [];
-        foreach (var program in programs.Where((_, index) => LongTests.AreEnabled || index % 8 == 0))
+        foreach (var program in programs.Where((_, index) => LongTests.AreWhole || index % 8 == 0))
         {
             var editor = new TypingSession(program.Source);
             var strings = editor

@@ -11,7 +11,7 @@ public sealed class CarrierChainTests
     [InlineData(false)]
     [InlineData(true)]
     public void EachChain_EndsInItsHolderWithTheRightState(bool isCounted) =>
-        Assert.All(Enumerable.Range(0, LongTests.AreEnabled ? 300 : 40), seed =>
+        Assert.All(Enumerable.Range(0, LongTests.AreWhole ? 300 : 40), seed =>
         {
             var chain = new CarrierChain(seed, isCounted);
 
@@ -26,7 +26,7 @@ public sealed class CarrierChainTests
             );
         });
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 100))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 100))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -53,7 +53,7 @@ public sealed class LocalBufferTests
         GrowingOnly,
     }
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 150))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 150))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -15,7 +15,7 @@ public sealed class RandomBranchTests
     public void EachWarningHasAFaultyRun_AndNoFaultyMethodIsCounted()
     {
         var bodies = Enumerable
-            .Range(0, LongTests.AreEnabled ? 600 : 100)
+            .Range(0, LongTests.AreWhole ? 600 : 100)
             .ToDictionary(seed => $"Service{seed}", seed => Block(new(seed), depth: 3, isInLoop: false));
         var project = HolderRun.Project(
             "Branches",

@@ -10,7 +10,7 @@ public sealed class RandomEvictionTests
 {
     private static readonly List<RandomCache> s_caches =
     [
-        .. Enumerable.Range(0, LongTests.AreEnabled ? 600 : 60).Select(seed => new RandomCache(seed)),
+        .. Enumerable.Range(0, LongTests.AreWhole ? 600 : 60).Select(seed => new RandomCache(seed)),
     ];
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class RandomFillTests
     public void MethodWarns_ExactlyIfSomeRunKeepsCachedBytes()
     {
         var programs = Enumerable
-            .Range(0, LongTests.AreEnabled ? 400 : 40)
+            .Range(0, LongTests.AreWhole ? 400 : 40)
             .ToDictionary(seed => $"Reader{seed}", ProgramOf);
         var project = HolderRun.Project("Fills", HolderRun.Cache + string.Concat(programs.Values));
         using var image = new MemoryStream();

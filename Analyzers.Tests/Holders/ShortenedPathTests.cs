@@ -7,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Holders;
 /// <summary>Many shapes of message can pass one helper. Above the cap, their paths are shortened.</summary>
 public sealed class ShortenedPathTests
 {
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 40))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 40))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -6,7 +6,7 @@ namespace MemTrace.Analyzers.Tests.Holders;
 
 public sealed class WatchedFieldTests
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreEnabled ? 12 : 3)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreWhole ? 12 : 3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -19,7 +19,7 @@ public sealed class FixInvarianceTests
         .SelectMany(FixCaseFile.Read)
         .ToDictionary(item => $"{item.Rule}/{item.Name}");
 
-    public static TheoryData<string> Cases => [.. LongTests.Sample(s_cases.Keys)];
+    public static TheoryData<string> Cases => [.. LongTests.Thin(s_cases.Keys)];
 
     [Theory]
     [MemberData(nameof(Cases))]

@@ -16,7 +16,7 @@ public class InvarianceTests
     private const string MayBeRecycled = "MT5001 for an overwritten field";
 
     private const string Position = "position";
-    private static readonly int ProgramsPerRewrite = LongTests.AreEnabled ? 80 : 4;
+    private static readonly int ProgramsPerRewrite = LongTests.Scale(80);
 
     /// <summary>Set <c>MEMTRACE_SEED</c> to try other programs and rewrites.</summary>
     private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)

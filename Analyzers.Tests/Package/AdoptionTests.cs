@@ -2,7 +2,7 @@ using MemTrace.Tour.Sdk;
 
 namespace MemTrace.Analyzers.Tests.Package;
 
-[Collection(PackageCollection.Name)]
+[Collection(PackageCollection.Name), ReleaseTest]
 public sealed class AdoptionTests(Consumers consumers)
 {
     internal const string Client = """

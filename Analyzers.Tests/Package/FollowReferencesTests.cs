@@ -3,7 +3,7 @@ using MemTrace.Tour.Sdk;
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>Builds App, which references Storage, which references Queues. No project has a whole chain in its own source.</summary>
-[Collection(PackageCollection.Name)]
+[Collection(PackageCollection.Name), ReleaseTest]
 public sealed class FollowReferencesTests(Consumers consumers)
 {
     private const string OutboxFile = "Queues/Out; box.cs";

@@ -4,7 +4,7 @@ using MemTrace.Tour.Sdk;
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>Follows the instructions of the manual with the real SDK.</summary>
-[Collection(PackageCollection.Name)]
+[Collection(PackageCollection.Name), ReleaseTest]
 public sealed class RecipeTests(Consumers consumers)
 {
     private const string Store = "public interface IStore { [MemTrace.TracksMemory] byte[] Copy(); }";

@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Tools;
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>An ordinary test suite with a recount in its fixture and a test of growth, built from the packed packages.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class RecountFixtureTests(InstalledTool tool)
 {
     /// <summary>It counts in the default trace, as after <c>memtrace fix</c>. So all tests share one.</summary>

@@ -3,7 +3,7 @@ using MemTrace.Tour.Sdk;
 namespace MemTrace.Analyzers.Tests.Package;
 
 /// <summary>A build that follows another one gives the findings of its own settings, although no source file has changed.</summary>
-[Collection(PackageCollection.Name)]
+[Collection(PackageCollection.Name), ReleaseTest]
 public sealed class SecondBuildTests(Consumers consumers)
 {
     private const string Source = """

@@ -50,7 +50,7 @@ public sealed class CanceledAwaitTests
         ("try { WAIT } catch (OperationCanceledException) when (token.IsCancellationRequested) { } END", true),
     ];
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 300))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 300))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -52,7 +52,7 @@ public sealed class CountingCheckTests
         ["takes a lock"] = (code, at) => code[^1] = $"lock (this) {{ {code[^1]} }}",
     };
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 40))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 40))];
 
     [Fact]
     public async Task Difference_QuotesTheCodeAsItIsWritten()

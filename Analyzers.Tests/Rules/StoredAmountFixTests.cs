@@ -26,7 +26,7 @@ public sealed class StoredAmountFixTests
     private static readonly string s_record = new ApplyQueueSource("local", "record", "inline").Text;
 
     public static TheoryData<string, string, string> Shapes =>
-        [.. LongTests.Sample(ApplyQueueSource.All).Select(shape => (shape.Origin, shape.Carrier, shape.Subtraction))];
+        [.. LongTests.Thin(ApplyQueueSource.All).Select(shape => (shape.Origin, shape.Carrier, shape.Subtraction))];
 
     public static TheoryData<FixCase> Programs => FixCases.Of("MT1003Runs");
 

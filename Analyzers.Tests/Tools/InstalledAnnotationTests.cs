@@ -1,7 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>App references Features, which references Storage. Storage has the line, and App has the unreported copy.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledAnnotationTests(InstalledTool tool)
 {
     private const string Finding = @"Reader\.cs.*MT1001";

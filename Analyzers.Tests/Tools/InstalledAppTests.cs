@@ -1,7 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>A file-based app, from the packed tool.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledAppTests(InstalledTool tool)
 {
     private const string App = """

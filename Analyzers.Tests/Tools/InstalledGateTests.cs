@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Programs;
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>A build under <c>Enforce</c> checks the code, or says that it cannot.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledGateTests(InstalledTool tool)
 {
     private const string ReferenceToCore = """<ProjectReference Include="../Core/Core.csproj" />""";

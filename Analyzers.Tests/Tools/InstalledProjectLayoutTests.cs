@@ -1,7 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>The tool and the gate agree on projects that are not laid out as the templates are.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledProjectLayoutTests(InstalledTool tool)
 {
     private const string Runtime = """<PackageReference Include="MemTrace" Version="*" />""";

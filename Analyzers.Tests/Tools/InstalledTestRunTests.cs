@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary><c>memtrace test</c> covers the libraries under test, and leaves the user's build as it was.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledTestRunTests(InstalledTool tool)
 {
     private const string Frames = """

@@ -1,7 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>Uses each command on a solution that has never heard of MemTrace.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledToolTests(InstalledTool tool)
 {
     private const string Frames = """

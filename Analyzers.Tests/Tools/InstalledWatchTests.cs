@@ -9,7 +9,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>Each host of the packed fixes writes the same watch where a field has no exact fix.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledWatchTests(InstalledTool tool)
 {
     private const string Source = """

@@ -44,7 +44,7 @@ public sealed partial class SolutionFixTests
 
     public static MatrixTheoryData<string, bool> Consumers => new([.. s_consumers.Keys], [false, true]);
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 20))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 20))];
 
     [Theory, MemberData(nameof(Consumers))]
     public async Task MissingReport_IsAdded_OnlyIfTheLaterOneInAnotherProjectGoes(string consumer, bool isRemovable)

@@ -5,7 +5,7 @@ namespace MemTrace.Analyzers.Tests.Tools;
 /// <content>A cache that counts in several places gets into the trace once.</content>
 public sealed partial class SolutionFixTests
 {
-    public static TheoryData<int> CacheSeeds => [.. LongTests.Sample(Enumerable.Range(0, 40))];
+    public static TheoryData<int> CacheSeeds => [.. LongTests.Thin(Enumerable.Range(0, 40))];
 
     [Theory]
     [MemberData(nameof(CacheSeeds))]

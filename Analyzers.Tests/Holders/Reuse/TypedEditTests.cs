@@ -20,7 +20,7 @@ public sealed class TypedEditTests
 
     public static TheoryData<string> Programs => HolderProgramTests.Names;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreEnabled ? 10 : 2)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreWhole ? 10 : 2)];
 
     [Theory]
     [MemberData(nameof(Programs))]

@@ -41,7 +41,7 @@ public sealed class CacheRuleTests
         ("", false),
     ];
 
-    public static TheoryData<int> Seeds => [.. LongTests.Sample(Enumerable.Range(0, 200))];
+    public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 200))];
 
     [Theory, MemberData(nameof(Seeds))]
     public void ClassWithANameAndALimit_IsACache_WhateverItStores(int seed)

@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Tools.Init;
 
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledFirstUseTests(InstalledTool tool)
 {
     [Fact]

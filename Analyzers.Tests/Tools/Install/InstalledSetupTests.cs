@@ -4,7 +4,7 @@ using MemTrace.Analyzers.Tests.Package;
 namespace MemTrace.Analyzers.Tests.Tools.Install;
 
 /// <summary><c>memtrace init --install</c> from the packed tool. <c>GuideTests</c> has the plain layout.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledSetupTests(InstalledTool tool)
 {
     private const string Folder = "Layouts/Shop";

@@ -1,6 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Tools.Map;
 
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledStandInTests(InstalledTool tool)
 {
     private const string OldProject = """
