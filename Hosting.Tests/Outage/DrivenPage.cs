@@ -13,6 +13,7 @@ internal sealed class DrivenPage(IPage page)
         const intervals = [];
         setTimeout = (poll) => polled.resolve({ poll });
         setInterval = (tick) => intervals.push(tick);
+        AbortSignal.timeout = () => new AbortController().signal;
         window.advance = (seconds) => {
             now += 1000 * seconds;
             intervals.forEach((tick) => tick());
