@@ -17,7 +17,10 @@ internal sealed class ManualTime : TimeProvider
         }
     }
 
-    public override long GetTimestamp() => Volatile.Read(ref _ticks);
+    /// <summary>The time that passes with each look at the clock, to make work seem slow.</summary>
+    public TimeSpan Step { get; set; }
+
+    public override long GetTimestamp() => Interlocked.Add(ref _ticks, Step.Ticks);
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {

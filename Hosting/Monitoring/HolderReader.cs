@@ -51,7 +51,7 @@ internal sealed class HolderReader(
             try
             {
                 if (Time.GetElapsedTime(_readAt) >= _pause && HasRoomToRead)
-                    ReadOwn(roomBytes: long.MaxValue);
+                    ReadOwn(roomBytes: long.MaxValue, PauseToWorkRatio);
             }
             finally
             {
@@ -71,8 +71,9 @@ internal sealed class HolderReader(
             return LastOf(root);
         }
 
+        // The slow first reading of a host must not keep the page from showing the present.
         lock (_reading)
-            return ReadOwn(roomBytes);
+            return ReadOwn(roomBytes, pauseToWorkRatio: 0);
     }
 
     private HolderReading? LastOf(MemoryTrace trace) =>
@@ -80,13 +81,13 @@ internal sealed class HolderReader(
             ? new(recount, recount.IsIncomplete ? trace.FindIncompleteReason() : null, IsInTotal: trace == root)
             : null;
 
-    private HolderReading? ReadOwn(long roomBytes)
+    private HolderReading? ReadOwn(long roomBytes, int pauseToWorkRatio)
     {
         _own.EnsureTree().MaxReadingRoom = roomBytes;
         long startedAt = Time.GetTimestamp();
         HolderReading? reading = WalkServices();
         _last = reading is null ? null : (reading with { LiveHeap = Pair(reading.LiveHeap) }).OrRowsOf(_last);
-        TimeSpan pause = PauseToWorkRatio * Time.GetElapsedTime(startedAt);
+        TimeSpan pause = pauseToWorkRatio * Time.GetElapsedTime(startedAt);
         _pause = pause > s_minPause ? pause : s_minPause;
         Volatile.Write(ref _readAt, Time.GetTimestamp());
         return reading;
