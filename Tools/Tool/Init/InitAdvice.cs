@@ -60,7 +60,7 @@ internal static class InitAdvice
             ?
             [
                 ($"map{code}", "See where the cached bytes end up."),
-                ($"fix{code}", "Count them. First add the package MemTrace with 'init --install'."),
+                ($"fix{code}", "Count them. That needs the package MemTrace, which 'init --install' adds."),
                 ($"check{code} --write-baseline", "Accept the other warnings for now."),
             ]
             : [($"map{code}", "Look for your cache among the collections of buffers. Then add or enable its line.")];
