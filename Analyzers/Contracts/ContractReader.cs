@@ -70,7 +70,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
         // The block's receiver stands in front of all its instance members.
         if (!method.IsStatic && ExtensionBlocks.Receiver(method) is { } receiver)
             marks = marks.Or(MemoryMarks.Read(receiver.GetAttributes()) with { Tracks = null });
-        return marks;
+        return WithImpliedRefusal(marks, method);
     }
 
     private MemoryMarks MarksOf(IPropertySymbol property) => AsBacking(property, DeclaredMarksOf(property));
@@ -180,7 +180,7 @@ internal sealed class ContractReader(AnnotationTable annotations)
                 marks = marks.Or(annotations.For(getter, parameter.Ordinal));
             if (marks.Tracks is { When: null } tracks && parameter.RefKind != RefKind.Ref)
                 marks = marks with { Tracks = tracks with { When = ImpliedWhen(parameter) } };
-            contracts.Add(marks.ToParameter());
+            contracts.Add(WithImpliedRefusal(marks, owner).ToParameter());
         }
 
         return contracts.MoveToImmutable();
@@ -197,6 +197,15 @@ internal sealed class ContractReader(AnnotationTable annotations)
 
         if (parameter.ContainingSymbol is not IMethodSymbol { ReturnType.SpecialType: SpecialType.System_Boolean } method)
             return null;
-        return MemberNames.KeyOf(method) is { } name && name.StartsWith("Try", StringComparison.Ordinal) || method.Name.StartsWith("Try", StringComparison.Ordinal) ? true : null;
+        return IsNamedTry(method) ? true : null;
     }
+
+    /// <summary><c>bool TryCharge([ReportsMemory] long bytes)</c> has counted nothing if it returns false.</summary>
+    private static MemoryMarks WithImpliedRefusal(MemoryMarks marks, ISymbol member) =>
+        marks.Reports is { When: null } reports && member is IMethodSymbol method && IsNamedTry(method) && ResultTypes.IsBoolean(method)
+            ? marks with { Reports = reports with { When = true } }
+            : marks;
+
+    private static bool IsNamedTry(IMethodSymbol method) =>
+        MemberNames.KeyOf(method) is { } name && name.StartsWith("Try", StringComparison.Ordinal) || method.Name.StartsWith("Try", StringComparison.Ordinal);
 }
