@@ -3,7 +3,7 @@ using static MemTrace.Sanitizer.Tests.Package.UserSolution;
 
 namespace MemTrace.Sanitizer.Tests.Package;
 
-[LongTest]
+[ReleaseTest]
 public sealed class BuildTests(UserSolution solution)
 {
     private const string Plain = "Late read: 7";

@@ -4,7 +4,7 @@ using static MemTrace.Sanitizer.Tests.Package.UserSolution;
 
 namespace MemTrace.Sanitizer.Tests.Package;
 
-[LongTest]
+[ReleaseTest]
 public sealed class RunnerTests(UserSolution solution)
 {
     public static TheoryData<string> Projects => [.. TestProject.All.Select(project => project.Name)];

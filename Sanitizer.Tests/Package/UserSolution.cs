@@ -36,7 +36,7 @@ public sealed class UserSolution : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!LongTests.AreEnabled)
+        if (!LongTests.AreWhole)
             return;
 
         string[] pack =
@@ -84,7 +84,7 @@ public sealed class UserSolution : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         string[] shutdown = [Metadata("CompilerServer"), $"-pipename:{CompilerPipe}", "-shutdown"];
-        if (LongTests.AreEnabled)
+        if (LongTests.AreWhole)
             await DotNet.RunAsync(_folder.Path, packageCache: null, shutdown, CancellationToken.None);
         _folder.Dispose();
     }
