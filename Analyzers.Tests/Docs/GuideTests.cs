@@ -91,7 +91,7 @@ public sealed partial class GuideTests(InstalledTool tool)
         Assert.Contains($"- run: {Gate}\n", Block("Run the gate in CI"));
     }
 
-    [Fact]
+    [Fact, ReleaseTest]
     public async Task Guide_LeadsToAFailingGate_FailingTests_AndAGuardedHost()
     {
         CopyExample("TileServer");

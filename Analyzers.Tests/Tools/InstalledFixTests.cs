@@ -7,7 +7,7 @@ using Microsoft.CodeAnalysis.MSBuild;
 namespace MemTrace.Analyzers.Tests.Tools;
 
 /// <summary>Three projects have the packed package and default settings. The holder's project sees no annotation.</summary>
-[Collection(nameof(InstalledTool))]
+[Collection(nameof(InstalledTool)), ReleaseTest]
 public sealed class InstalledFixTests(InstalledTool tool)
 {
     [Fact]
