@@ -34,6 +34,11 @@ internal sealed record Arrival(Step Step, HolderKind Kind, string? Reason = null
         && Step.History.TakeWhile(step => step.Fact.Acquisition == acquired)
             .All(step => step.Fact.Write is null && step.Node.Function == function);
 
+    /// <summary>The <c>await</c> is for the very call that gives the bytes.</summary>
+    public bool AwaitsItsBytes =>
+        Step is { Node.Sink: { Kind: SinkKind.Await } wait, Fact.Acquisition: { } acquired }
+        && wait.AwaitedCalls.Exists(call => call.Syntax == acquired.Syntax);
+
     public bool IsLimit => Kind == HolderKind.Unchecked && Step.Node.Sink?.Kind != SinkKind.Unchecked;
 
     /// <summary>The stored payload, without the way by which it came.</summary>

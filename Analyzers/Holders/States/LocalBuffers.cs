@@ -43,19 +43,20 @@ internal sealed class LocalBuffers(FlowGraph graph)
     }
 
     /// <summary>
-    /// The local buffer or collection in which an <c>await</c> has the copies of all earlier iterations: the loop neither empties nor
-    /// replaces it. Otherwise null.
+    /// The local buffer or collection in which an <c>await</c> has the copies of all earlier iterations, or the entries of a scan: the
+    /// loop neither empties nor replaces it. Otherwise null.
     /// </summary>
     public Node? GathererAt(Arrival wait)
     {
-        if (wait is not { Kind: HolderKind.Await, Step.Payload: { IsCopy: true, Acquisition: { } copy } })
+        if (wait is not { Kind: HolderKind.Await, Step.Payload: { Acquisition: { } acquisition } payload })
             return null;
         var function = wait.Step.Node.Function;
         return
-            copy.Function == function
+            acquisition.Function == function
             && wait.Step.History.FirstOrDefault(EntersNewContainer)?.Node is { } container
             && container.Function == function
-            && Repeats(function, copy.Syntax, container)
+            && Repeats(function, acquisition.Syntax, container)
+            && (payload.IsCopy || IsScan(wait, container))
             && !container.Aliases().SelectMany(name => name.Origins()).Any(IsOtherObject)
             && !IsRewoundIn(function, container)
             ? container
@@ -65,9 +66,16 @@ internal sealed class LocalBuffers(FlowGraph graph)
             origin.Allocation != Allocation.None && !wait.Step.History.Any(step => step.Node == origin);
     }
 
+    /// <summary><c>foreach (var id in ids) pages.Add(await cache.GetAsync(id));</c>: the list keeps what the cache evicts meanwhile.</summary>
+    /// <remarks>So even a wait for the cache is not brief there.</remarks>
+    public bool IsInScan(Arrival wait) => GathererAt(wait) is { } container && IsScan(wait, container);
+
     /// <summary>Whether a function can go from some code to that code again, and still have the same buffer.</summary>
     public static bool Repeats(FlowFunction function, SyntaxNode code, Node buffer) =>
         function.Control.At(code).Exists(point => function.Control.CanRepeat(point, without: [buffer.Syntax]));
+
+    private bool IsScan(Arrival wait, Node container) =>
+        Scans.Fill(wait.Step, container) && !IsLentOrTracked(container);
 
     private static bool EntersNewContainer(Step step) =>
         step

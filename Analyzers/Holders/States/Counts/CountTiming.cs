@@ -108,7 +108,10 @@ internal static class CountTiming
         wait.Arrival.IsInNextIteration
         || (
             wait.Gatherer is { } container
-            && count.Function.Control.IsBefore(wait.Store.Syntax, wait.Payload.Acquisition!.Syntax)
+            && (
+                wait.Arrival.AwaitsItsBytes
+                || count.Function.Control.IsBefore(wait.Store.Syntax, wait.Payload.Acquisition!.Syntax)
+            )
             && LocalBuffers.Repeats(count.Function, count.Syntax, container)
         );
 

@@ -36,7 +36,7 @@ internal sealed class MinorStores(
             )
         && coverage.With(CountGap.Late, wait) is null;
 
-    public bool IsBriefWait(Chain chain) => IsPlainAwait(chain) && callees.IsBrief(chain);
+    public bool IsBriefWait(Chain chain) => IsPlainAwait(chain) && !chain.IsInScan && callees.IsBrief(chain);
 
     public bool IsWaitInMemory(Chain chain) => IsPlainAwait(chain) && callees.WaitsOnlyForMemory(chain);
 

@@ -36,16 +36,17 @@ internal sealed class StoreDoubts(
         ).FirstOrDefault(addition => addition is not null);
     }
 
-    /// <summary>A reservation for a local buffer often comes from an earlier pass over the same entries, or from a caller.</summary>
-    public SyntaxNode? AdditionAroundBuffer(Chain chain) =>
-        chain.Arrival is { Kind: HolderKind.Buffer, Step.Node.Function: var creator }
-            ? graph
-                .CallersOf(creator.Symbol)
-                .Select(call => call.Caller)
-                .Prepend(creator)
-                .SelectMany(counts.AdditionsIn)
-                .FirstOrDefault(addition => !counts.Along(chain).Exists(count => count.Syntax == addition))
-            : null;
+    /// <summary>A reservation for a local buffer or a scan often comes from an earlier pass over the same entries, or from a caller.</summary>
+    public SyntaxNode? AdditionAroundLoop(Chain chain)
+    {
+        var creator = chain.Arrival.Step.Node.Function;
+        return graph
+            .CallersOf(creator.Symbol)
+            .Select(call => call.Caller)
+            .Prepend(creator)
+            .SelectMany(counts.AdditionsIn)
+            .FirstOrDefault(addition => !counts.Along(chain).Exists(count => count.Syntax == addition));
+    }
 
     /// <summary>The report of a tracked copy in that field is for no further copy.</summary>
     public bool IsAwaitBehindCount(Chain chain) =>
