@@ -36,16 +36,4 @@ public sealed partial class GuideTests
         string[] Words(string command) =>
             [.. command.Split(' ').Skip(1).Select(word => word.Trim('"').Replace("$HOME", user.Home))];
     }
-
-    /// <summary>An SDK finds no tool in the folder of a framework that is newer than its own.</summary>
-    [Fact]
-    public void Tool_IsPackedForEverySdk()
-    {
-        var files = tool
-            .Feed.Entries("MemTrace.Tool")
-            .Where(file => file.StartsWith("tools/", StringComparison.Ordinal));
-
-        Assert.Contains("tools/any/any/DotnetToolSettings.xml", files);
-        Assert.All(files, file => Assert.StartsWith("tools/any/any/", file));
-    }
 }

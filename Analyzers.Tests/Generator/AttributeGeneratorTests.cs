@@ -106,24 +106,6 @@ public sealed class AttributeGeneratorTests
             }
         );
 
-    [Theory]
-    [InlineData(0, "")]
-    [InlineData(1, "")]
-    [InlineData(2, "CS0436")]
-    public void CompilerThatCannotHideTypes_CompilesAFriendOfLibraries(int count, string warning)
-    {
-        var libraries = Enumerable
-            .Range(0, count)
-            .Select(number =>
-                Generate(Project($"Library{number}", HasFriend), hidesTypes: false).ToMetadataReference()
-            );
-
-        Compilation app = Generate(Project("App", UsesAttributes).AddReferences(libraries), hidesTypes: false);
-
-        Assert.Null(app.Assembly.GetTypeByMetadataName(AttributeSources.Embedded));
-        Assert.Equal(warning, string.Concat(app.GetDiagnostics(Cancellation).Select(problem => problem.Id).Distinct()));
-    }
-
     [Fact]
     public void ContractsOfALibrary_AreSeenByItsConsumers() =>
         Assert.All(ReferencesTo(Generate(Project("Library", UsesAttributes))), library =>
@@ -169,16 +151,16 @@ public sealed class AttributeGeneratorTests
             new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, warningLevel: 9999)
         );
 
-    private static CSharpGeneratorDriver Driver(Compilation project, bool hidesTypes = true) =>
+    private static CSharpGeneratorDriver Driver(Compilation project) =>
         CSharpGeneratorDriver.Create(
-            [new AttributeGenerator { HidesTypes = hidesTypes }.AsSourceGenerator()],
+            [new AttributeGenerator().AsSourceGenerator()],
             parseOptions: (CSharpParseOptions)project.SyntaxTrees.First().Options,
             driverOptions: new GeneratorDriverOptions(default, trackIncrementalGeneratorSteps: true)
         );
 
-    private static Compilation Generate(Compilation project, bool hidesTypes = true)
+    private static Compilation Generate(Compilation project)
     {
-        Driver(project, hidesTypes)
+        Driver(project)
             .RunGeneratorsAndUpdateCompilation(project, out Compilation result, out var diagnostics, Cancellation);
         Assert.Empty(diagnostics);
         return result;

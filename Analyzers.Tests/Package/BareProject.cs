@@ -22,7 +22,7 @@ internal static class BareProject
             <Project>
               <PropertyGroup>
                 <Language>C#</Language>
-                <CompilerApiVersion>roslyn4.14</CompilerApiVersion>
+                <CompilerApiVersion>roslyn5.12</CompilerApiVersion>
                 <DefaultItemExcludes>obj/**</DefaultItemExcludes>
                 {properties}
               </PropertyGroup>

@@ -5,24 +5,24 @@ namespace MemTrace.Analyzers.Tests.Package;
 public sealed class CompilerVersionTests
 {
     [Theory, LongTest]
-    [InlineData("roslyn4.8", "Default", "warning", "4.8")]
-    [InlineData("roslyn4.10", "Enforce", "error", "4.10")]
-    [InlineData("roslyn4.10", "Strict", "error", "4.10")]
-    [InlineData("", "All", "warning", "3 or earlier")]
-    public async Task OldCompiler_IsNamedInTheMessage(string version, string mode, string severity, string shown)
+    [InlineData("roslyn4.11", "Default", "warning MEMTRACE02", "4.11")]
+    [InlineData("roslyn5.0", "Enforce", "error MT4004", "5.0")]
+    [InlineData("roslyn5.9", "Strict", "error MT4004", "5.9")]
+    [InlineData("", "All", "warning MEMTRACE02", "3 or earlier")]
+    public async Task OldCompiler_IsNamedInTheMessage(string version, string mode, string code, string shown)
     {
         BuildMessage message = Assert.Single(await BuildAsync(version, mode));
 
-        Assert.Equal(severity + " MEMTRACE02", message.Code);
+        Assert.Equal(code, message.Code);
         Assert.Contains(
-            $"the compiler is Roslyn {shown}, and MemTrace needs 4.11",
+            $"the compiler is Roslyn {shown}, and MemTrace needs 5.12",
             message.Text,
             StringComparison.Ordinal
         );
     }
 
     [Theory, LongTest]
-    [InlineData("roslyn4.11", "Enforce", "")]
+    [InlineData("roslyn5.12", "Enforce", "")]
     [InlineData("roslyn10.0", "Enforce", "")]
     [InlineData("roslyn4.8", "None", "")]
     [InlineData("roslyn4.8", "Enforce", "<DesignTimeBuild>true</DesignTimeBuild>")]

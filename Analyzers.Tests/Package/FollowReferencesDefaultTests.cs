@@ -32,7 +32,7 @@ public sealed class FollowReferencesDefaultTests
               <Import Project="{Repository.Folder}/CodeFixes/buildTransitive/MemTrace.Analyzers.targets" />
               <PropertyGroup>
                 <Language>C#</Language>
-                <CompilerApiVersion>roslyn4.14</CompilerApiVersion>
+                <CompilerApiVersion>roslyn5.12</CompilerApiVersion>
                 <OutputType>{outputType}</OutputType>
                 <MemTraceAnalysisMode>{mode}</MemTraceAnalysisMode>
                 {property}

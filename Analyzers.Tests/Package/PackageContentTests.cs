@@ -55,12 +55,8 @@ public sealed class PackageContentTests(Consumers consumers)
             "[Content_Types].xml",
             "_rels/.rels",
             "icon.png",
-            "lib/net10.0/MemTrace.dll",
-            "lib/net10.0/MemTrace.xml",
             "lib/net11.0/MemTrace.dll",
             "lib/net11.0/MemTrace.xml",
-            "lib/net8.0/MemTrace.dll",
-            "lib/net8.0/MemTrace.xml",
             "package/services/metadata/core-properties/nuget.psmdcp",
         ],
         consumers.Feed.Entries("MemTrace"));

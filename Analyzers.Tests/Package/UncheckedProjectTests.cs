@@ -60,7 +60,7 @@ public sealed class UncheckedProjectTests
     private static string Project(string properties, string folder) =>
         $"""
             <Project>
-              <PropertyGroup><Language>C#</Language><CompilerApiVersion>roslyn4.14</CompilerApiVersion>{properties}</PropertyGroup>
+              <PropertyGroup><Language>C#</Language><CompilerApiVersion>roslyn5.12</CompilerApiVersion>{properties}</PropertyGroup>
               <ItemGroup Condition="'$(Below)' != ''">
                 <ReferencePath Include="Low.dll" ReferenceSourceTarget="ProjectReference" MemTraceList="$(List)"
                                MSBuildSourceProjectFile="{folder}/$(Below)/Low.csproj" />

@@ -189,7 +189,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
     {
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
             return Find(nullable.TypeArguments[0], depth + 1);
-        if (type.IsUnion())
+        if (type.IsUnion)
             return Unions.CasesOf(type).Select(one => Find(one, depth + 1)).FirstOrDefault(shape => shape.HasCopies) ?? Empty(type);
         if ((TaskResult(type) ?? ConfiguredResult(type)) is { } result)
             return Around(ShapeKind.Task, type, Find(result, depth + 1));

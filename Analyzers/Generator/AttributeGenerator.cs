@@ -9,9 +9,6 @@ namespace MemTrace.Analyzers.Generator;
 [Generator(LanguageNames.CSharp)]
 public sealed class AttributeGenerator : IIncrementalGenerator
 {
-    /// <summary>The types are hidden from friend assemblies. Otherwise a friend uses those of the project that it references.</summary>
-    internal bool HidesTypes { get; init; } = AttributeSources.CanBeHidden;
-
     /// <inheritdoc/>
     public void Initialize(IncrementalGeneratorInitializationContext context)
     {
@@ -24,13 +21,13 @@ public sealed class AttributeGenerator : IIncrementalGenerator
         // Only names leave this step, so an edit that changes none of them generates nothing again.
         var missing = context
             .CompilationProvider.Combine(isEnabled)
-            .SelectMany((input, _) => input.Right ? MissingTypes((CSharpCompilation)input.Left) : []);
-        context.RegisterSourceOutput(missing, (output, name) =>
-            output.AddSource(name + ".g.cs", AttributeSources.Of(name, HidesTypes))
+            .SelectMany(static (input, _) => input.Right ? MissingTypes((CSharpCompilation)input.Left) : []);
+        context.RegisterSourceOutput(missing, static (output, name) =>
+            output.AddSource(name + ".g.cs", AttributeSources.Of(name))
         );
     }
 
-    private ImmutableArray<string> MissingTypes(CSharpCompilation compilation)
+    private static ImmutableArray<string> MissingTypes(CSharpCompilation compilation)
     {
         var roots = compilation.GlobalNamespace.GetMembers(MemoryAttributeNames.Namespace).ToArray();
         var existing = roots
@@ -60,7 +57,6 @@ public sealed class AttributeGenerator : IIncrementalGenerator
         var missing = AttributeSources.Names.RemoveRange(usable.Select(static same => same.Key));
         return
             missing.IsEmpty
-            || !HidesTypes
             || compilation.Assembly.GetTypeByMetadataName(AttributeSources.Embedded) is not null
             ? missing
             : missing.Add(AttributeSources.Embedded);

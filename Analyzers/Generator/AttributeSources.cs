@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Generator;
 
@@ -41,12 +40,9 @@ internal static class AttributeSources
             .OrderBy(static name => name, StringComparer.Ordinal),
     ];
 
-    /// <summary>Older compilers reserve the name of <see cref="Embedded"/> for themselves (CS8336).</summary>
-    public static bool CanBeHidden { get; } = typeof(Compilation).Assembly.GetName().Version >= new Version(4, 14);
-
     /// <summary>The source of one of <see cref="Names"/>, or of <see cref="Embedded"/>.</summary>
-    public static string Of(string name, bool isHidden) =>
-        Header + (name == Embedded ? EmbeddedSource : Declaration(name, isHidden));
+    public static string Of(string name) =>
+        Header + (name == Embedded ? EmbeddedSource : Declaration(name, isHidden: true));
 
     /// <summary>All types in one file, for a compiler that cannot run the generator.</summary>
     public static string OfAll() => Header + string.Concat(Names.Select(name => Declaration(name, isHidden: false)));

@@ -1,4 +1,3 @@
-#if NET11_0_OR_GREATER
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Caching.Memory;
 
@@ -42,4 +41,3 @@ public sealed class StatisticsTests
         return values;
     }
 }
-#endif

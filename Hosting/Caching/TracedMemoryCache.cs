@@ -33,11 +33,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         CachePlatform platform,
         IMeterFactory meters
     )
-#if NET11_0_OR_GREATER
         : base(options, loggers, meters)
-#else
-        : base(options, loggers)
-#endif
     {
         (_options, _pressure) = (options.Value, pressure);
         var logger = new GuardedLogger(loggers);

@@ -4,7 +4,7 @@ using MemTrace.Tests.Watches;
 
 namespace MemTrace.Tests.Heap;
 
-/// <summary>A reading of a service provider has the program's static fields. <c>Older/</c> runs the same survey on .NET 8 and 10.</summary>
+/// <summary>A reading of a service provider has the program's static fields.</summary>
 public sealed class StaticFieldTests : WatchTest
 {
     [Fact]

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace MemTrace.Tests.Graphs;
 
 /// <summary>Watches and recounts seeded graphs beside each kind of collection, and compares the bytes with a plain walk by identity.</summary>
-/// <remarks>It uses only the public API and C# 12, so that it also runs on .NET 8, and in a process with another collector.</remarks>
+/// <remarks>It uses only the public API, so that it also runs in a published program, and with another collector.</remarks>
 [RequiresDynamicCode("Watches fields, and recounts.")]
 internal static class GraphSurvey
 {

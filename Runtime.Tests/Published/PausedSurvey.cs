@@ -127,7 +127,7 @@ internal sealed class PausedSurvey
         where TDead : struct, IVariable
         where TLast : struct, IVariable
     {
-        [RuntimeAsyncMethodGeneration(RuntimeAsyncMethodGenerationAttribute.WhereSupported)]
+        [RuntimeAsyncMethodGeneration(true)]
         public async Task PauseAsync(PausedSurvey survey, int depth)
         {
             (TFirst first, TDead dead) = (survey.Next<TFirst>(), survey.Next<TDead>());

@@ -80,7 +80,6 @@ void WatchField()
     GC.KeepAlive(field);
 }
 
-[UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
 void CompareGraphs()
 {
     if (!RuntimeFeature.IsDynamicCodeSupported) return;
@@ -90,13 +89,11 @@ void CompareGraphs()
     Expect(0, faults.Count, string.Join('\n', faults));
 }
 
-[UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
 void ReadStatics()
 {
     if (!RuntimeFeature.IsDynamicCodeSupported) return;
-    var (rows, faults) = StaticsSurvey.Run();
+    var (_, faults) = StaticsSurvey.Run();
     Expect(0, faults.Count, string.Join('\n', faults));
-    if (Environment.Version.Major == 8) Expect(-1, rows?.Length ?? -1, "static fields");
 }
 
 void Expect(long expected, long actual, string what)

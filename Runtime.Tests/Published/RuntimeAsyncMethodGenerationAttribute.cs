@@ -4,12 +4,5 @@ namespace System.Runtime.CompilerServices;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class RuntimeAsyncMethodGenerationAttribute(bool runtimeAsync) : Attribute
 {
-    /// <summary>Earlier versions of .NET have only state machines.</summary>
-#if NET11_0_OR_GREATER
-    public const bool WhereSupported = true;
-#else
-    public const bool WhereSupported = false;
-#endif
-
     public bool RuntimeAsync => runtimeAsync;
 }

@@ -4,7 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace MemTrace.Tests.Graphs;
 
 /// <summary>A cache, a service and a suspended method, which share random buffers through random containers.</summary>
-/// <remarks>It knows the row of each buffer without a walk. It uses only the public API and C# 12, so it also runs on .NET 8.</remarks>
+/// <remarks>It knows the row of each buffer without a walk. It uses only the public API, so it also runs in a published program.</remarks>
 [RequiresDynamicCode("Recounts.")]
 internal sealed class SeededProgram
 {

@@ -84,7 +84,7 @@ public sealed class BuildTests(UserSolution solution)
             ["Library"],
             $"""
             <PropertyGroup><TargetFramework>netstandard2.0</TargetFramework></PropertyGroup>
-            <ItemGroup>{AnalyzersPackage}<PackageReference Include="Microsoft.CodeAnalysis.CSharp" Version="4.14.0" /></ItemGroup>
+            <ItemGroup>{AnalyzersPackage}<PackageReference Include="Microsoft.CodeAnalysis.CSharp" Version="5.12.0" /></ItemGroup>
             """
         );
 
@@ -118,7 +118,7 @@ public sealed class BuildTests(UserSolution solution)
     [Theory]
     [InlineData("MemTraceSanitize=maybe", "MEMTRACE04: MemTraceSanitize is 'maybe'")]
     [InlineData("MemTraceSanitizeLeaks=fail", "MEMTRACE04: MemTraceSanitizeLeaks is 'fail'")]
-    [InlineData("CompilerApiVersion=roslyn4.11", "MEMTRACE10: MemTraceSanitize needs Roslyn 4.14")]
+    [InlineData("CompilerApiVersion=roslyn5.11", "MEMTRACE10: MemTraceSanitize needs Roslyn 5.12")]
     public async Task UnsupportedSetting_IsAnError(string property, string message)
     {
         solution.AddExecutable("Invalid", ["App", "Library"], $"<ItemGroup>{AnalyzersPackage}</ItemGroup>");

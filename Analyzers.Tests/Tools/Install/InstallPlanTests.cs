@@ -47,7 +47,7 @@ public sealed class InstallPlanTests : IDisposable
     {
         const string File = $"Shop/{BuildFiles.PackagesFile}";
         await InstallAsync();
-        var properties = XDocument.Parse(Read(File)).Descendants("PropertyGroup").Elements();
+        var properties = XElement.Parse(Read(File)).Elements("PropertyGroup").Elements();
         Assert.Equal(
             ["MemTracePackageVersion", "_MemTracePackagesImported"],
             properties.Select(one => one.Name.LocalName)

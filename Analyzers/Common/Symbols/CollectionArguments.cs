@@ -11,14 +11,14 @@ internal static class CollectionArguments
     public static IOperation? StartOf(ICollectionExpressionOperation collection) =>
         collection.Type is { } type && IsSystem(type)
             ? collection
-                .ChildOperations.OfType<IArgumentOperation>()
+                .ConstructArguments.OfType<IArgumentOperation>()
                 .FirstOrDefault(argument => argument.Parameter is { } parameter && IsSequence(parameter.Type))
                 ?.Value
             : null;
 
     /// <summary>Whether it lists any elements. The compiler takes <c>with(…)</c> for one too.</summary>
     public static bool HasElements(CollectionExpressionSyntax collection) =>
-        collection.Elements.Any(element => element is ExpressionElementSyntax or SpreadElementSyntax);
+        collection.Elements.Any(element => element is not WithElementSyntax);
 
     private static bool IsSequence(ITypeSymbol type) =>
         type.SelfAndBases().Any(part => part.SpecialType == SpecialType.System_Collections_IEnumerable);

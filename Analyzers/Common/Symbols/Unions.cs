@@ -4,27 +4,18 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Common;
 
 /// <summary>The unions of C# 15. Every analysis lets a union stand for its content, as it does with <see cref="Nullable{T}"/>.</summary>
-/// <remarks>The compiler that the analyzers are built against has no unions, so its newer members are found by name.</remarks>
 internal static class Unions
 {
     /// <summary>A deeper union may contain any object. That ends <c>union Nest&lt;T&gt;(T, Nest&lt;T[]&gt;)</c>, whose cases get ever longer.</summary>
     private const int MaxTypeDepth = 6;
-
-    private static readonly Func<ITypeSymbol, bool>? ReadIsUnion = Getter<bool>("IsUnion");
-
-    private static readonly Func<ITypeSymbol, ImmutableArray<ITypeSymbol>>? ReadCases = Getter<
-        ImmutableArray<ITypeSymbol>
-    >("UnionCaseTypes");
-
-    public static bool IsUnion(this ITypeSymbol? type) => type is not null && ReadIsUnion?.Invoke(type) == true;
 
     /// <summary>Whether it is <c>IUnion</c>, which stands for any union.</summary>
     public static bool IsInterface(ITypeSymbol type) => type.Name == "IUnion" && IsSystem(type);
 
     /// <summary>The types that a union can contain. Empty for any other type.</summary>
     public static ImmutableArray<ITypeSymbol> CasesOf(ITypeSymbol type) =>
-        !type.IsUnion() || ReadCases is null ? []
-        : DepthOf(type) <= MaxTypeDepth ? ReadCases(type)
+        !type.IsUnion ? []
+        : DepthOf(type) <= MaxTypeDepth ? type.UnionCaseTypes
         : [.. type.SelfAndBases().Where(part => part.SpecialType == SpecialType.System_Object)];
 
     /// <summary>Whether it is the constructor or factory that puts one case into a union.</summary>
@@ -32,16 +23,16 @@ internal static class Unions
         method switch
         {
             { MethodKind: MethodKind.Constructor, DeclaredAccessibility: Accessibility.Public, Parameters: [_] } =>
-                method.ContainingType.IsUnion(),
+                method.ContainingType.IsUnion,
             { IsStatic: true, Name: "Create", Parameters: [_], ContainingType.Name: "IUnionMembers" } =>
-                method.ReturnType.IsUnion(),
+                method.ReturnType.IsUnion,
             _ => false,
         };
 
     /// <summary>Whether it is the <c>Value</c> of a union, or a field in which a union with its own code keeps a case.</summary>
     public static bool IsContent(ISymbol member) =>
         member is { IsStatic: false, ContainingType: { } union }
-        && (union.IsUnion() || IsInterface(union))
+        && (union.IsUnion || IsInterface(union))
         && (
             member is IFieldSymbol or IPropertySymbol { Name: "Value" }
             || (member as IPropertySymbol)?.IsAutomatic() == true
@@ -59,8 +50,4 @@ internal static class Unions
             INamedTypeSymbol { TypeArguments: [_, ..] arguments } => 1 + arguments.Max(DepthOf),
             _ => 0,
         };
-
-    private static Func<ITypeSymbol, T>? Getter<T>(string property) =>
-        (Func<ITypeSymbol, T>?)
-            typeof(ITypeSymbol).GetProperty(property)?.GetMethod.CreateDelegate(typeof(Func<ITypeSymbol, T>));
 }

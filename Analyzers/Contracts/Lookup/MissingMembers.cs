@@ -11,7 +11,7 @@ internal sealed class MissingMembers(Compilation compilation, MemberFinder finde
     private const int MaxSuggestions = 3;
 
     // The libraries of an older target framework lack members that a shared file may rightly name.
-    private const int LatestFrameworkVersion = 10;
+    private const int LatestFrameworkVersion = 11;
 
     private readonly Dictionary<INamedTypeSymbol, HashSet<string>> _inactiveNames = new(SymbolEqualityComparer.Default);
     private MemberFinder? _privateFinder;

@@ -7,9 +7,6 @@ namespace MemTrace.Analyzers.Holders.Building;
 /// <summary>Says what the builders do with each of the compiler's kinds of operations. A kind that is in no list is not followed.</summary>
 internal static class OperationKinds
 {
-    /// <summary>It is newer than the compiler that this project is built against.</summary>
-    private const OperationKind CollectionExpressionElementsPlaceholder = (OperationKind)0x81;
-
     // csharpier-ignore
     private static readonly HashSet<OperationKind> s_followed =
     [

@@ -18,7 +18,7 @@ internal sealed class UnionCases(GraphWriter writer)
     public Node? Narrow(Node? value, IOperation read)
     {
         var (function, variable) = (writer.Function, Definitions.VariableOf(read)!);
-        if (read.Type?.WithoutNullable() is not { } union || !union.IsUnion())
+        if (read.Type?.WithoutNullable() is not { } union || !union.IsUnion)
             return value;
         if (function.Code.Definitions.MayChange(variable) || ++_reads > MaxReads)
             return value;

@@ -167,7 +167,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
         {
             null or ITypeParameterSymbol or { TypeKind: TypeKind.Delegate } => [],
             INamedTypeSymbol { IsTupleType: true } tuple => tuple.TupleElements.Select(element => element.Type),
-            _ when outer.IsUnion() => Unions.CasesOf(outer),
+            _ when outer.IsUnion => Unions.CasesOf(outer),
             { IsValueType: true } when table.HasSource(outer) && outer.HasAttribute("InlineArrayAttribute") => outer
                 .GetMembers()
                 .OfType<IFieldSymbol>()
@@ -189,7 +189,7 @@ internal sealed class ValueShape(ITypeSymbol type, ShapeTable table)
             { SpecialType: SpecialType.System_Void } or { TypeKind: TypeKind.Error } => ShapeKind.Empty,
             _ when PlainTypes.IsScalar(type) || HasTag(ModelTag.Empty) => ShapeKind.Empty,
             _ when IsTuple(type) => ShapeKind.Tuple,
-            _ when type.IsUnion() => ShapeKind.Container,
+            _ when type.IsUnion => ShapeKind.Container,
             _ when Unions.IsInterface(type) => ShapeKind.Any,
             INamedTypeSymbol when table.HasSource(type) => ShapeKind.Object,
             _ when HasTag(ModelTag.Text) => ShapeKind.Text,

@@ -17,7 +17,7 @@ internal sealed class PayloadTypes(ShapeTable shapes)
         var found = Find(value, fact, kind, part => MayHave(part, kind) || IsNativeBlock(part));
 
         // Of the strings in a pair, the first is the key.
-        return kind == ShapeKind.Bytes || value.Layers.Any(layer => layer.Type.IsUnion())
+        return kind == ShapeKind.Bytes || value.Layers.Any(layer => layer.Type.IsUnion)
             ? found
             : found.Reverse().Take(1);
     }

@@ -50,7 +50,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
     private List<SourceType> Contents =>
         field ??= Graphs
             .Closure([this], outer => Unions.CasesOf(outer.Symbol).Select(one => context.TypeOf(one)))
-            .FindAll(content => !content.Symbol.IsUnion());
+            .FindAll(content => !content.Symbol.IsUnion);
 
     public override bool Has(TypeTraits traits)
     {
@@ -80,14 +80,14 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
                 is { IsIdentity: true }
                     or { IsImplicit: true, IsReference: true }
             || Symbol.SelfAndBases().Contains(target, SymbolEqualityComparer.Default)
-            || (target.IsUnion() && ((SourceType)other).Contents.Exists(IsSubtypeOf))
+            || (target.IsUnion && ((SourceType)other).Contents.Exists(IsSubtypeOf))
         );
 
     public override IEnumerable<IrType> Cases => Unions.CasesOf(Symbol).Select(one => context.TypeOf(one));
 
     public override bool Overlaps(IrType other) =>
         Has(TypeTraits.Generic)
-        || Symbol.IsUnion()
+        || Symbol.IsUnion
         || IsSubtypeOf(other)
         || other.IsSubtypeOf(this)
         || context.Compilation.ClassifyCommonConversion(Symbol, ((SourceType)other).Symbol).IsReference;
@@ -122,7 +122,7 @@ internal sealed class SourceType(ITypeSymbol symbol, LoweringContext context) : 
             TypeTraits.Nullable => !symbol.IsValueType
                 || !ReferenceEquals(symbol, Symbol)
                 || symbol is IPointerTypeSymbol
-                || symbol.IsUnion(),
+                || symbol.IsUnion,
             TypeTraits.HoldsCopies => !Has(TypeTraits.Scalar)
                 && (
                     Symbol is ITypeParameterSymbol or { SpecialType: SpecialType.System_Object }

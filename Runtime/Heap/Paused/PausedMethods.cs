@@ -41,15 +41,13 @@ internal sealed class PausedMethods
     public Func<object, bool> Includes { get; }
 
     /// <param name="adapt">Tests change what the runtime answers, to stand for one with another format.</param>
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
     public static PausedMethods? Find(Func<MethodTables?, MethodTables?> adapt)
     {
         if (!RuntimeFeature.IsDynamicCodeSupported)
             return null;
 
-        // In .NET 10, that class is sealed, and has ordinary fields.
         Type? baseClass = Type.GetType("System.Runtime.CompilerServices.Continuation, System.Private.CoreLib");
-        return baseClass is { IsSealed: false }
+        return baseClass is not null
             ? new(baseClass, baseClass.GetField("ResumeInfo", RuntimeMembers.Any), adapt(MethodTables.Find()))
             : null;
     }

@@ -19,7 +19,7 @@ internal static class HeapLayout
     public static long OfArray(long length, int elementBytes) => OfObject(nint.Size + length * elementBytes);
 
     /// <summary>The size of a field or an array element of this type.</summary>
-    public static int OfField(Type type) => type.IsValueType ? OfStruct(type) : nint.Size;
+    public static int OfField(Type type) => type.IsValueType ? RuntimeHelpers.SizeOf(type.TypeHandle) : nint.Size;
 
     public static bool HasReferences(Type fieldType) =>
         fieldType.IsValueType
@@ -32,12 +32,4 @@ internal static class HeapLayout
         type.GetFields(Declared).Concat(type.BaseType is { } parent ? FieldsOf(parent) : []);
 
     public static Type DefinitionOf(Type type) => type.IsGenericType ? type.GetGenericTypeDefinition() : type;
-
-#if NET8_0
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "No field is watched without dynamic code.")]
-    private static int OfStruct(Type type) =>
-        (int)typeof(Unsafe).GetMethod(nameof(Unsafe.SizeOf))!.MakeGenericMethod(type).Invoke(null, null)!;
-#else
-    private static int OfStruct(Type type) => RuntimeHelpers.SizeOf(type.TypeHandle);
-#endif
 }

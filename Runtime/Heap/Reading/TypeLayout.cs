@@ -72,7 +72,6 @@ internal class TypeLayout
     }
 
     // The Native AOT compiler recognizes the guard only if it stands alone.
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
     private static TypeReferences? Compile(Type type) =>
         RuntimeFeature.IsDynamicCodeSupported ? TypeReferences.Of(type) : null;
 

@@ -7,7 +7,7 @@ namespace MemTrace;
 /// <summary>Asks the runtime whether the static constructor of a class has finished. Immutable.</summary>
 /// <remarks>
 /// No public API tells that. This calls the managed code with which the runtime itself decides it, so it knows no offset and no
-/// flag. The names are internal to .NET, and .NET 8 lacks them. A test fails if they change.
+/// flag. The names are internal to .NET. A test fails if they change.
 /// </remarks>
 internal sealed class InitializedClasses
 {
@@ -40,7 +40,6 @@ internal sealed class InitializedClasses
     private static bool HasMethodTable(Type type) =>
         type is { HasElementType: false, IsFunctionPointer: false, ContainsGenericParameters: false };
 
-    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "The analyzer of .NET 8 does not know the guard.")]
     [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Without the members, the answer is null.")]
     [UnconditionalSuppressMessage("Trimming", "IL2075", Justification = "Without the members, the answer is null.")]
     private static Func<nint, bool>? CompileQuestion()

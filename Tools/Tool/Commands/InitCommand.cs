@@ -144,6 +144,7 @@ internal sealed class InitCommand : Command, IHasHelp
             .. compiled.Notes,
             .. IgnoredInput.TestProjects(compiled.Targets),
             .. InstallAdvice.Changes(install, folder, isDryRun),
+            .. InstallAdvice.AboutOlderFrameworks(install),
             .. unrestored.Select(project =>
                 $"{project.Name} does not restore. If it has a lock file, update that with 'dotnet restore --force-evaluate'."
             ),

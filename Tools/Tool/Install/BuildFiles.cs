@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Projects;
 
 namespace MemTrace.Tool.Install;
 
 /// <summary>The edits to MSBuild files. One file in the root has the packages, and each project imports it.</summary>
-internal sealed class BuildFiles(InstallLayout layout)
+internal sealed partial class BuildFiles(InstallLayout layout)
 {
     public const string PackagesFile = "MemTrace.Packages.targets";
 
@@ -14,7 +16,7 @@ internal sealed class BuildFiles(InstallLayout layout)
 
     public IEnumerable<FileChange> Changes => _files.Values.Select(file => file.Change);
 
-    /// <summary>Writes the file with the packages. One that exists only gets the tool's version.</summary>
+    /// <summary>Writes the file with the packages. One that exists keeps the user's edits, and gets what this version needs.</summary>
     public void AddPackages()
     {
         const string Property = "MemTracePackageVersion";
@@ -27,6 +29,13 @@ internal sealed class BuildFiles(InstallLayout layout)
                 ),
             ToolPackages.Version
         );
+        file.Replace(OldestFrameworkOfRuntime(), $"{RuntimePackage.OldestFramework}.0");
+
+        var targets = file.Elements("Target").Select(NameOf).ToList();
+        foreach (var target in XElement.Parse(Template()).Elements("Target").ExceptBy(targets, NameOf))
+            file.Append(target);
+
+        static string? NameOf(XElement target) => (string?)target.Attribute("Name");
     }
 
     /// <summary>MSBuild reads only the nearest <c>Directory.Build.targets</c>, so that one gets the import.</summary>
@@ -78,4 +87,8 @@ internal sealed class BuildFiles(InstallLayout layout)
 
     private XmlFile Open(string path, string initialText) =>
         _files.TryGetValue(path, out var file) ? file : _files[path] = XmlFile.Open(path, initialText);
+
+    /// <summary>The version in the two conditions that choose between the packages, if it is older than the runtime.</summary>
+    [GeneratedRegex("""(?<=Include="MemTrace(\.Analyzers)?"[^>]*'\$\(TargetFrameworkVersion\)', ')(\d|10)\.0(?=')""")]
+    private static partial Regex OldestFrameworkOfRuntime();
 }

@@ -1,3 +1,4 @@
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using MemTrace.Tool.Reports;
@@ -25,6 +26,20 @@ internal static class InstallAdvice
             .. files,
         ];
     }
+
+    public static IEnumerable<string> AboutOlderFrameworks(InstallPlan plan) =>
+        plan.AnalyzedOnly is []
+            ? []
+            :
+            [
+                "",
+                $"The trace needs .NET {RuntimePackage.OldestFramework}, so these get only the analyzers: {NamesOf(plan.AnalyzedOnly)}.",
+            ];
+
+    public static string RuntimeWouldBeLost(IEnumerable<LoadedProject> callers) =>
+        $"Nothing was changed, because the package MemTrace {ToolPackages.Version} needs .NET {RuntimePackage.OldestFramework}. "
+        + $"These use its types on an older framework: {NamesOf(callers)}. "
+        + $"Target net{RuntimePackage.OldestFramework}.0 there, and run the command again.";
 
     /// <param name="load">The arguments that have selected the code.</param>
     public static IEnumerable<string> NextCommands(IEnumerable<string> load)
@@ -77,4 +92,7 @@ internal static class InstallAdvice
                 "Nothing was changed, because a project does not restore or load. Correct that, or select the other projects with --project.",
             ]
         );
+
+    private static string NamesOf(IEnumerable<LoadedProject> targets) =>
+        string.Join(", ", targets.Select(target => $"{Path.GetFileNameWithoutExtension(target.Path)} ({target.Framework})"));
 }

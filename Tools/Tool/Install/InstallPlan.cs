@@ -1,4 +1,7 @@
+using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Contracts.Gate;
+using MemTrace.Analyzers.Generator;
+using MemTrace.CodeFixes.Counting;
 using MemTrace.Tool.Init;
 using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
@@ -16,7 +19,7 @@ internal sealed class InstallPlan
     /// <param name="targets">Those that have loaded, with each of their frameworks.</param>
     /// <param name="lines">The new annotation lines.</param>
     /// <param name="feed">The packages to copy. Null if the solution's own sources have them.</param>
-    /// <exception cref="BadInputException">A file cannot be read or edited.</exception>
+    /// <exception cref="BadInputException">A file cannot be read or edited, or a project would no longer compile.</exception>
     public InstallPlan(InstallLayout layout, IReadOnlyList<LoadedProject> targets, InitPlan lines, FeedFolder? feed)
     {
         (_layout, _lines) = (layout, lines);
@@ -24,6 +27,10 @@ internal sealed class InstallPlan
             throw new BadInputException(
                 $"The solution gets MemTrace from '{clone}', and the package would add it twice. Leave out --install."
             );
+
+        AnalyzedOnly = [.. targets.Where(target => !RuntimePackage.Supports(target.Compilation))];
+        if (AnalyzedOnly.FindAll(CallsRuntime) is [_, ..] callers)
+            throw new BadInputException(InstallAdvice.RuntimeWouldBeLost(callers));
 
         var build = new BuildFiles(layout);
         build.AddPackages();
@@ -41,6 +48,9 @@ internal sealed class InstallPlan
     }
 
     public List<FileChange> Changes { get; }
+
+    /// <summary>The targets whose framework is too old for the runtime. They get only the analyzers.</summary>
+    public List<LoadedProject> AnalyzedOnly { get; }
 
     /// <summary>Whether the gate has a cache to check afterwards.</summary>
     public bool HasCache { get; }
@@ -68,13 +78,24 @@ internal sealed class InstallPlan
 
     /// <summary>Code that uses <see cref="EntryCache"/> does not compile until it has the package.</summary>
     private static bool AwaitsEntryCache(LoadedProject target) =>
-        target.Compilation.SyntaxTrees.Any(file =>
-            file.GetRoot()
-                .DescendantNodes()
-                .OfType<IdentifierNameSyntax>()
-                .Where(name => name.Identifier.ValueText == nameof(EntryCache))
-                .Any(name => target.Compilation.GetSemanticModel(file).GetSymbolInfo(name).Symbol is null)
-        );
+        SymbolsNamed([nameof(EntryCache)], target.Compilation).Any(symbol => symbol is null);
+
+    /// <summary>The attributes do not count, because the analyzers generate them.</summary>
+    private static bool CallsRuntime(LoadedProject target) =>
+        TraceMembers.TypeIn(target.Compilation) is { ContainingAssembly: { Name: ToolPackages.Runtime } runtime } trace
+        && SymbolsNamed(
+                [.. trace.ContainingNamespace.GetTypeMembers().Select(type => type.Name).Except(AttributeSources.Names)],
+                target.Compilation
+            )
+            .Any(symbol => runtime.Equals(symbol?.ContainingAssembly, SymbolEqualityComparer.Default));
+
+    /// <summary>What each use of these names stands for. Null for one that does not compile.</summary>
+    private static IEnumerable<ISymbol?> SymbolsNamed(HashSet<string> names, Compilation code) =>
+        from file in code.SyntaxTrees
+        let model = code.GetSemanticModel(file)
+        from name in file.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>()
+        where names.Contains(name.Identifier.ValueText)
+        select model.GetSymbolInfo(name).Symbol;
 
     /// <summary>A value that the user has set stays, also <c>false</c>.</summary>
     private static bool NeedsRequirement(LoadedProject target) =>

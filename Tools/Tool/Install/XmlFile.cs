@@ -61,6 +61,8 @@ internal sealed partial class XmlFile(UserFile file)
         _text = _text[..(_text.LastIndexOf('>', end) + 1)] + new XText(value) + _text[end..];
     }
 
+    public void Replace(Regex pattern, string replacement) => _text = pattern.Replace(_text, replacement);
+
     private void AppendTo(XElement parent, XElement child)
     {
         var (outer, newLine) = (string.Concat(parent.Ancestors().Select(_ => Indentation)), file.NewLine);

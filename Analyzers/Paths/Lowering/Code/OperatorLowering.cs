@@ -161,8 +161,8 @@ internal sealed class OperatorLowering(BodyBuilder code)
     }
 
     private static bool BoxesUnion(IConversionOperation conversion) =>
-        conversion.Operand.Type?.WithoutNullable().IsUnion() == true
-        && conversion.Type?.WithoutNullable().IsUnion() == false;
+        conversion.Operand.Type?.WithoutNullable().IsUnion == true
+        && conversion.Type?.WithoutNullable().IsUnion == false;
 
     private static bool IsFractional(ITypeSymbol? type) =>
         type?.WithoutNullable().SpecialType
