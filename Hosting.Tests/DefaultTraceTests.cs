@@ -165,7 +165,7 @@ public sealed class DefaultTraceTests : HostTest
         GC.KeepAlive(queue);
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task GrowthOnTheDefaultTrace_FindsALostReleaseOfItsOwnHost_AndOfNoOther()
     {
         Builder.Services.AddTracedMemoryCache();

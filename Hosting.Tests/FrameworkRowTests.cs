@@ -11,7 +11,7 @@ public sealed class FrameworkRowTests : HostTest
 {
     private const int Size = 4_000_000;
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task SamplesOfThePage_AreNoGrowth()
     {
         await StartAsync();

@@ -27,7 +27,7 @@ public sealed class ServiceWatchTests : HostTest
         Assert.Same(withoutRows, withoutRows.OrRowsOf(earlier));
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task WithoutTheOption_HoldersAreReadOnlyForThePage_AndAreInNoTotal()
     {
         await StartAsync("TraceLimit=1MiB");
@@ -135,7 +135,7 @@ public sealed class ServiceWatchTests : HostTest
         Assert.Equal(("await in Outbox.HoldAsync", Size), (first.Name, first.BufferBytes));
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task Report_HasTheHolders_TheirGrowth_AndWhatIsOutside()
     {
         DateTimeOffset startedAt = DateTimeOffset.UtcNow;

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace MemTrace.Analyzers.Tests.Collections;
 
 /// <summary>The models of the path engine and the holder analysis agree with each row of the table.</summary>
+[LongTest]
 public sealed class AnalyzedOperationTests
 {
     public static TheoryData<string> Collections => [.. LongTests.Sample(TestedCollection.All.Select(one => one.Name))];

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Collections;
 
 /// <summary>For each member that changes a collection, a class is counted, watched or refused. It behaves as before, and a count equals what it holds.</summary>
+[LongTest]
 public sealed class FixedOperationTests
 {
     private static readonly List<(TestedCollection Collection, MemberCall Call)> s_changes =
@@ -30,7 +31,7 @@ public sealed class FixedOperationTests
                 .Except(KnownTypes.RowsOf(s_changes.Select(change => change.Call.Method)))
         );
 
-    [Theory, LongTest]
+    [Theory]
     [MemberData(nameof(Changes))]
     public Task Fix_DoesNoHarm(string collection, string member, bool hasEntries) =>
         IsRepairedAsync(collection, member, hasEntries);

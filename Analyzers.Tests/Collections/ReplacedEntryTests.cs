@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Collections;
 
 /// <summary>An LRU cache replaces the page in a node that both its index and its list have. Each seed writes and orders that in another way.</summary>
+[LongTest]
 public sealed class ReplacedEntryTests
 {
     private static readonly string[][] s_updates =

@@ -183,6 +183,7 @@ public sealed class AnnotationProblemTests
     [InlineData(2, "netstandard2.0", "ReadLine(System.Span{System.Char})", "MT4002")]
     [InlineData(2, "netstandard2.0", "RaedLine", "MT4001")]
     [InlineData(2, "", "ReadLine(System.Span{System.Char})", "MT4001")]
+    [InlineData(10, "net10.0", "ReadLine(System.Span{System.Char})", "MT4002")]
     [InlineData(11, "netstandard2.0", "ReadLine(System.Span{System.Char})", "MT4001")]
     public async Task OlderTargetOfSeveral_MayLackAMember(
         int version,

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>A <c>Try…</c> method with <c>[ReportsMemory]</c> counts only if it returns true.</summary>
+[LongTest]
 public sealed class ImpliedRefusalTests
 {
     private static readonly (string Declaration, string Call)[] s_budgets =

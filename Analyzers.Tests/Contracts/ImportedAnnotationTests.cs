@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Holders.Projects;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>The findings that a project gets from the annotation lines of its references.</summary>
+[LongTest]
 public sealed class ImportedAnnotationTests
 {
     private const string Line = "TracksMemory ; Cache.Copy";

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Differential;
 
 /// <summary>Random programs of fixed seeds: what the analyzers say of each must be what its runs show.</summary>
+[LongTest]
 public sealed class DifferentialTests
 {
     private const int ProgramsPerBatch = 10;

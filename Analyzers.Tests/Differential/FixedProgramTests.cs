@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Differential;
 
 /// <summary>Runs faulty programs before and after their fixes. What the analyzers say of the result is not trusted.</summary>
+[LongTest]
 public sealed class FixedProgramTests
 {
     private const string Queue = """
@@ -15,7 +16,7 @@ public sealed class FixedProgramTests
         }
         """;
 
-    [Theory, LongTest]
+    [Theory]
     [InlineData("Queues", 24, 0.7)]
     [InlineData("Unaccounted", 16, 0.8)]
     [InlineData("Basic", 16, 0.5)]

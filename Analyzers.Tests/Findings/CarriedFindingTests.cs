@@ -8,6 +8,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Findings;
 
+[LongTest]
 public sealed class CarriedFindingTests
 {
     internal const string Source = """

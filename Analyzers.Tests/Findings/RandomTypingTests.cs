@@ -8,6 +8,7 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.Analyzers.Tests.Findings;
 
 /// <summary>Statements are typed into the stored programs, and deleted from them. Wherever the code compiles, the editor shows what a fresh run finds.</summary>
+[LongTest]
 public sealed class RandomTypingTests
 {
     private const int ProgramsPerSeed = 6;

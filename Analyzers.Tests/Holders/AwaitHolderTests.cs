@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Holders.States;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>What an <c>await</c> or a task holds, and which count covers it.</summary>
+[LongTest]
 public sealed class AwaitHolderTests
 {
     [Theory]

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
+[LongTest]
 public sealed class CarrierChainTests
 {
     [Theory]

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Holders.States;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A store is counted only if every path through it has the count.</summary>
+[LongTest]
 public sealed class CountPathTests
 {
     [Theory]

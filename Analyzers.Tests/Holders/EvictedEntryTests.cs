@@ -1,10 +1,10 @@
 using MemTrace.Analyzers.Holders.States;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Projects;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>The ways to evict an entry that <see cref="RandomCache"/> does not have, and what the other rules say about its holder.</summary>
+[LongTest]
 public sealed class EvictedEntryTests
 {
     private const string Lends = "[LendsMemory(GrowingOnly = true)] public ";
@@ -142,9 +142,8 @@ public sealed class EvictedEntryTests
                 public void Use() { {{use}} }
             }
             """;
-        var options = new AddedSettings(checksPools: false, [], checksBufferCollections: true).AddTo(new([]));
 
-        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), options);
+        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), HolderRun.WithBufferCollections);
 
         Assert.Equal(rules, string.Join(' ', findings.Select(finding => finding.Id).Distinct().Order()));
     }

@@ -4,6 +4,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Seeded programs keep a copy without a count. One more uncounted store of that copy must not end their warning.</summary>
+[LongTest]
 public sealed class FurtherStoreTests
 {
     /// <summary>Each has its copy in <c>copy</c>, and a <c>@</c> wherever a statement can be added.</summary>

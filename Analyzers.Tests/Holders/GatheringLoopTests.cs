@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A loop gathers entries, whose copies it releases, and waits in each iteration. It gets a warning if a run has a wait with uncounted bytes.</summary>
+[LongTest]
 public sealed class GatheringLoopTests
 {
     private static readonly Container[] s_containers =

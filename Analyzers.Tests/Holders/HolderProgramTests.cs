@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Holders.States;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 
 namespace MemTrace.Analyzers.Tests.Holders;
@@ -44,7 +43,7 @@ public sealed class HolderProgramTests
             );
     }
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Names))]
     public void GrowingOnly_KeepsEachHolderThatCanGrow_AndAddsNone(string name)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Holders;
 using MemTrace.Analyzers.Holders.Building;
 using MemTrace.Analyzers.Holders.Projects;
@@ -27,6 +28,14 @@ internal static class HolderRun
         """;
 
     public static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>The settings of a project with <c>MemTraceBufferCollections</c>.</summary>
+    public static AnalyzerOptions WithBufferCollections =>
+        new([], new TestOptions(new Dictionary<string, string> { [BuildProperties.BufferCollections] = "true" }));
+
+    /// <summary>An entry of a baseline.</summary>
+    public static string Entry(string checkId, string target) =>
+        $"""[assembly: System.Diagnostics.CodeAnalysis.SuppressMessage("MemTrace", "{checkId}", Scope = "{(target.StartsWith("T:", StringComparison.Ordinal) ? "type" : "member")}", Target = "~{target}")]""";
 
     public static Compilation Project(string name, string source, params Compilation[] references) =>
         TestCompilation

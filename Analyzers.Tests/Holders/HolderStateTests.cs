@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Each row has some members, and a statement that uses the cached bytes <c>data</c>.</summary>
+[LongTest]
 public sealed class HolderStateTests
 {
     private const string Budget = """

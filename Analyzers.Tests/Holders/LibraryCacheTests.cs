@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
+[LongTest]
 public sealed class LibraryCacheTests
 {
     private const string Prelude = """

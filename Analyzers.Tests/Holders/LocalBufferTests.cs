@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A local buffer that gathers entries in a loop is a holder.</summary>
+[LongTest]
 public sealed class LocalBufferTests
 {
     private const string Build =

@@ -1,13 +1,11 @@
 using System.Globalization;
-using MemTrace.Analyzers.Findings;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Baselines;
-using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>An entry whose target is gone accepts the one holder with its names.</summary>
+[LongTest]
 public sealed class MovedEntryTests
 {
     private const string Class = "class C(ICache cache, Stream peer) { ";
@@ -82,11 +80,8 @@ public sealed class MovedEntryTests
 
     private static async Task<IReadOnlyList<Diagnostic>> FindingsAsync(string checkId, string targets, string members)
     {
-        var entries = targets
-            .Split(' ')
-            .Select(target => BaselineFile.AttributeFor(Descriptors.MT1010UncountedHolder, target, checkId));
+        var entries = targets.Split(' ').Select(target => HolderRun.Entry(checkId, target));
         var project = HolderRun.Project("App", $"{string.Concat(entries)}{HolderRun.Cache}public {Class}{members} }}");
-        var settings = new AddedSettings(checksPools: false, [], checksBufferCollections: true);
-        return await AllAnalyzers.RunAsync(project, settings.AddTo(new([])));
+        return await AllAnalyzers.RunAsync(project, HolderRun.WithBufferCollections);
     }
 }

@@ -7,6 +7,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>What the class of a cache keeps beside its storage.</summary>
+[LongTest]
 public sealed class OwnCacheTests
 {
     private const string Commit = "public void Commit(long index) => _toApply.Enqueue(_entries[index]);";

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Seeded methods count and store one copy under random control flow. Running them with all arguments tells which are faulty.</summary>
+[LongTest]
 public sealed class RandomBranchTests
 {
     private const int Flags = 5;

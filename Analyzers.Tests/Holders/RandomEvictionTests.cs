@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Seeded caches are filled ten times over. The pages that they then have, and do not count, tell which leave evicted entries waiting.</summary>
+[LongTest]
 public sealed class RandomEvictionTests
 {
     private static readonly List<RandomCache> s_caches =

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Holders.States;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Seeded methods ask a cache to fill a buffer, test the result, and keep a copy. Running them tells which keep cached bytes.</summary>
+[LongTest]
 public sealed class RandomFillTests
 {
     private const string Keep = "Kept.Add(buffer.ToArray());";

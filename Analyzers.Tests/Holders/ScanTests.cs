@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A loop gathers entries in a local collection, and waits only for their cache. It needs a count that covers them all.</summary>
+[LongTest]
 public sealed class ScanTests
 {
     private static readonly string[] s_lookups =

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Many shapes of message can pass one helper. Above the cap, their paths are shortened.</summary>
+[LongTest]
 public sealed class ShortenedPathTests
 {
     public static TheoryData<int> Seeds => [.. LongTests.Thin(Enumerable.Range(0, 40))];

@@ -1,6 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>What a cache keeps beside its storage has the same finding, whether that storage is a collection or one buffer.</summary>
+[LongTest]
 public sealed class StorageFormTests
 {
     private static readonly Storage[] s_storages =

@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Ties the analyzer's <c>WalkStops</c> to the runtime's table of stops, by running the same store through both.</summary>
+[LongTest]
 public sealed class WalkStopTests
 {
     private const int Size = 100_000;

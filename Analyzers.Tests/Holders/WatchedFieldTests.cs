@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
+[LongTest]
 public sealed class WatchedFieldTests
 {
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, LongTests.AreWhole ? 12 : 3)];

@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A holder gets MT1010 at its own place, whether a record or a union is around the bytes in the cache, in the holder, in both or in neither.</summary>
+[LongTest]
 public sealed class WrappedBytesTests
 {
     private const string Marker = "/* holder */";

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Invariance;
 
 /// <summary>A lost release is MT2001, and its correct twin has no warning, in every form that the code may take.</summary>
+[LongTest]
 public sealed class CountFormTests
 {
     private const int FormsForEachSeed = 4;

@@ -7,6 +7,7 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.Analyzers.Tests.Invariance;
 
 /// <summary>Comments and blank lines change neither which fixes are offered, nor the tokens that they write.</summary>
+[LongTest]
 public sealed class FixInvarianceTests
 {
     private static readonly int s_seed = int.TryParse(Environment.GetEnvironmentVariable("MEMTRACE_SEED"), out var seed)

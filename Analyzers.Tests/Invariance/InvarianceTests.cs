@@ -10,6 +10,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace MemTrace.Analyzers.Tests.Invariance;
 
 /// <summary>How a program is written down changes no verdict. The seed picks the stored programs and their rewrites.</summary>
+[LongTest]
 public class InvarianceTests
 {
     /// <summary>A known limit: an owned field is overwritten without being read, and another type may know that it is empty.</summary>

@@ -10,6 +10,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Meta;
 
 /// <summary>Code that does not compile, or never ends, makes no rule crash.</summary>
+[LongTest]
 public sealed class BrokenCodeTests
 {
     private static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.Diagnostics;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Findings;
-using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
 using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Meta;

@@ -1,6 +1,5 @@
 using MemTrace.Analyzers.Findings.Driver;
 using MemTrace.Analyzers.Findings.Holding;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -8,6 +7,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MemTrace.Analyzers.Tests.Meta;
 
+[LongTest]
 public class LayerTests
 {
     private const string Root = "MemTrace.Analyzers.";

@@ -1,6 +1,5 @@
 using System.Text;
 using Microsoft.CodeAnalysis;
-using MemTrace.Analyzers.Tests.Package;
 
 namespace MemTrace.Analyzers.Tests.Meta;
 

@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Xunit;
 

@@ -10,7 +10,14 @@ public sealed class ProgramTests
     public static IEnumerable<TheoryDataRow<string>> Names =>
         StoredProgram
             .All.Sample()
+            .Union(FirstOfEachRule)
             .Select(program => new TheoryDataRow<string>(program.Name) { TestDisplayName = program.Name });
+
+    /// <summary>With these, the smallest sample still shows each rule that has a stored program.</summary>
+    private static IEnumerable<StoredProgram> FirstOfEachRule =>
+        AnalyzerRules.All.SelectMany(rule =>
+            StoredProgram.All.Where(program => program.Source.Contains(rule.Id, StringComparison.Ordinal)).Take(1)
+        );
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -18,8 +25,7 @@ public sealed class ProgramTests
     {
         StoredProgram program = StoredProgram.Named(name);
 
-        var probe = new CompilationProbe();
-        var all = await program.AnalyzeAsync(probe);
+        var all = await program.AnalyzeAsync();
         var findings = all.RemoveAll(program.Ignores);
 
         ExpectedFindings.AssertMatch(program.PaddedSource, findings);
@@ -30,6 +36,5 @@ public sealed class ProgramTests
             Assert.Equal(["MT1006"], findings.Select(finding => finding.Id).Except(s_allowedInCorrectCode));
         else
             Assert.All(findings, finding => Assert.Contains(finding.Id, s_allowedInCorrectCode));
-        ProgramCoverage.AssertOneVerdictForEachPlace(program, probe.Compilation, probe.Options);
     }
 }

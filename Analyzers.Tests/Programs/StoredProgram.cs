@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using MemTrace.Analyzers.Tests.Contracts;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -43,6 +42,13 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
             .Select(option => option.Split('=', 2, StringSplitOptions.TrimEntries))
             .ToDictionary(pair => pair[0], pair => pair[1]);
 
+    /// <summary>Its annotation file and its options.</summary>
+    public AnalyzerOptions AnalyzerOptions =>
+        new(
+            Annotations is [] ? [] : [new TextFile("/MemTrace.Annotations.txt", string.Join('\n', Annotations))],
+            new TestOptions(Options)
+        );
+
     /// <summary>The source after enough empty lines that findings have the line numbers of the file.</summary>
     public string PaddedSource => new string('\n', FirstLine) + Source;
 
@@ -57,15 +63,10 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
         && finding.Id is "MT1009" or "MT2002" or "MT2007"
         && !Source.Contains(finding.Id, StringComparison.Ordinal);
 
+    public Compilation Compile() => TestCompilation.Create(PaddedSource, Path).Compilation;
+
     public Task<ImmutableArray<Diagnostic>> AnalyzeAsync(params DiagnosticAnalyzer[] others) =>
-        AllAnalyzers.RunAsync(
-            TestCompilation.Create(PaddedSource, Path).Compilation,
-            new AnalyzerOptions(
-                Annotations is [] ? [] : [new TextFile("/MemTrace.Annotations.txt", string.Join('\n', Annotations))],
-                new TestOptions(Options)
-            ),
-            others
-        );
+        AllAnalyzers.RunAsync(Compile(), AnalyzerOptions, others);
 
     /// <summary>The programs of a file, with names that are relative to a folder.</summary>
     public static IEnumerable<StoredProgram> Read(string path, string folder)

@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 using Microsoft.CodeAnalysis;
 

@@ -7,6 +7,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Robustness;
 
 /// <summary>Programs that are cut off, or of which words are missing, as they are while somebody types them.</summary>
+[LongTest]
 public sealed class BrokenProgramTests
 {
     private const int CaseStride = 31;

@@ -5,6 +5,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Robustness;
 
 /// <summary>Code that is nested, long or recursive beyond what anybody writes ends neither in a stack overflow nor in a crash.</summary>
+[LongTest]
 public sealed class NestingTests
 {
     private const int Depth = 200;

@@ -8,6 +8,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Robustness;
 
 /// <summary>The work of the holder analysis grows with its input, and no faster. The bytes that it allocates stand for that work.</summary>
+[LongTest]
 public sealed class ScaleTests
 {
     private const string Cache = "public interface ICache { [LendsMemory(GrowingOnly = true)] byte[] Get(int id); }";

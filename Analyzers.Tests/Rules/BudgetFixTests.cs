@@ -1,6 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A fix counts in the budget of its class, with the other arguments that the class uses.</summary>
+[LongTest]
 public sealed class BudgetFixTests
 {
     private const string Library = """
@@ -21,7 +22,7 @@ public sealed class BudgetFixTests
     private const string QueryLease = "using (budget.Lease(Area.Query, 8)) { }";
     private const string BackupLease = "using (budget.Lease(Area.Backup, 8)) { }";
 
-    [Theory, LongTest]
+    [Theory]
     [InlineData("", "budget.Charge(bytes: 8, area: Area.Backup); budget.Release(8, Area.Backup);", "Area.Backup")]
     [InlineData("", "using (budget.Lease(Home, 8)) { }", "Home")]
     [InlineData("", "GC.KeepAlive(Area.Backup);", "Area.Backup")]
@@ -38,7 +39,7 @@ public sealed class BudgetFixTests
         Assert.Equal(0, await run.EndAsync());
     }
 
-    [Theory, LongTest]
+    [Theory]
     [InlineData(QueryLease + BackupLease)]
     [InlineData("")]
     public async Task SeveralCategories_AreOfferedOnlyInTheEditor(string otherMember)

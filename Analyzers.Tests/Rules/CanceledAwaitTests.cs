@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Holders;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A count that each cancellation leaves behind is a warning.</summary>
+[LongTest]
 public sealed class CanceledAwaitTests
 {
     /// <summary>Each way to count, with the code that ends the count.</summary>

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A class counts exactly, but its field has a plain <c>[OwnsMemory]</c>.</summary>
+[LongTest]
 public sealed class CountBeforeStoreTests
 {
     [Theory]

@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Holders;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A counter is compared with its collection wherever that changes, and only if it does change.</summary>
+[LongTest]
 public sealed class CounterReachTests
 {
     private const string Field = "private readonly Queue<byte[]> _mails = new();";

@@ -4,6 +4,7 @@ using MemTrace.CodeFixes.Counting;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Seeded methods pass the check with any counting between their statements, and fail it with any other change.</summary>
+[LongTest]
 public sealed class CountingCheckTests
 {
     /// <summary>Each has an effect. The second form also counts, and <c>#</c> is the number of the statement.</summary>

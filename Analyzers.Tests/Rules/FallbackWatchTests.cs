@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.CodeFixes;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A field without an exact fix is watched, so that the trace has each byte once.</summary>
+[LongTest]
 public sealed class FallbackWatchTests
 {
     private const int PageSize = 100_000;

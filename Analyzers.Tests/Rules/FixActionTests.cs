@@ -1,4 +1,4 @@
-using MemTrace.Analyzers.Tests.Package;
+using MemTrace.Analyzers.Tests.Support;
 using MemTrace.CodeFixes.Checking;
 using MemTrace.CodeFixes.Editing;
 using Microsoft.CodeAnalysis;
@@ -7,6 +7,7 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>What the light bulb shows, and what an action does when its edit fails the check.</summary>
+[LongTest]
 public sealed class FixActionTests
 {
     [Theory]

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.CodeFixes;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Which findings Fix All changes, and how much work that takes.</summary>
+[LongTest]
 public sealed class FixAllTests
 {
     private const string Unreported = """

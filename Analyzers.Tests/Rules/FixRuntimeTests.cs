@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Runs fixed code against the real cache and trace.</summary>
+[LongTest]
 public sealed class FixRuntimeTests
 {
     private const int Entries = 10;

@@ -1,6 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A fix keeps bytes counted until their last use, or it changes nothing and says why.</summary>
+[LongTest]
 public sealed class FixSafetyTests
 {
     [Theory]

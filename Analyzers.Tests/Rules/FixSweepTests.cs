@@ -4,6 +4,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>What is offered for the findings of a sample of the stored programs: programs that no fix was written for.</summary>
+[LongTest]
 public sealed class FixSweepTests
 {
     public static TheoryData<string> Cases => [.. StoredProgram.All.Sample(oneIn: 35).Where(program => program is { IsFaulty: true, Annotations: [] }).Select(program => program.Name)];

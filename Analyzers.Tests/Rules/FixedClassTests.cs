@@ -7,6 +7,7 @@ using MemTrace.CodeFixes.Counting;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A fix changes nothing but the count. Each test runs the fixed class.</summary>
+[LongTest]
 public sealed class FixedClassTests
 {
     private const int PageSize = 100_000;

@@ -3,6 +3,7 @@ using System.Reflection;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Classes that a careless fix would break. Each is refused, or behaves as before and counts what it holds.</summary>
+[LongTest]
 public sealed class HarmlessFixTests
 {
     private const string Library = """

@@ -1,6 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>The fixes of MT1010 for a borrow, which may take a copy of it.</summary>
+[LongTest]
 public sealed class KeptBorrowFixTests
 {
     [Theory]

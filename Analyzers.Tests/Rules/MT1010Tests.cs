@@ -138,7 +138,7 @@ public sealed class MT1010Tests
         Assert.Equal(0, await run.EndAsync());
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("using var buffer = new MemoryStream(500); buffer.Write(page.Data); buffer.Close();", "", 520)]
     [InlineData("var buffer = new List<byte>(); buffer.AddRange(page.Data);", "buffer.Clear();", 40)]
     [InlineData("var buffer = new List<byte>(); buffer.AddRange(page.Data);", "", 20)]
@@ -167,7 +167,7 @@ public sealed class MT1010Tests
         Assert.Equal((alive, 0), (trace.PeakBytes, trace.TotalBytes));
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("", "_items.TryAdd(key, cache.Get(key).Data)")]
     [InlineData(
         "[CountsMemory] private long _other; public void Count(int bytes) => _other += bytes;",

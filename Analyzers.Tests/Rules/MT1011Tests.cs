@@ -1,8 +1,8 @@
 using System.Globalization;
 using MemTrace.Analyzers.Common;
+using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Analyzers.Tests.Tools;
 using MemTrace.CodeFixes.Counting;
 using Microsoft.CodeAnalysis;
 
@@ -219,7 +219,7 @@ class C { List<byte[]> _field; }
     [Fact]
     public async Task Rule_NeedsNoAnnotation_ButItsProperty_AndSkipsTests()
     {
-        var project = CacheSources.Load(Inbox).Compilation;
+        var project = ContractCompilation.CreateBare(UserProgram.ImplicitUsings + "namespace MemTrace { }", Inbox);
 
         var finding = Assert.Single(await RunAsync(project, BuildProperties.BufferCollections));
 

@@ -1,7 +1,6 @@
 using MemTrace.Analyzers.Rules.Configuration;
-using MemTrace.Analyzers.Tests.Docs;
+using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -66,12 +65,11 @@ public sealed class MT4004Tests
             ["build_property._MemTraceGateSeverity"] = severity,
             ["build_property.MemTraceRequiresCache"] = "true",
         };
-        var options = AddedSettings.AddFile(
-            new([], new TestOptions(properties)),
-            $"{folder}/MemTrace.Annotations.txt",
-            lines
+        var options = new AnalyzerOptions(
+            [new TextFile($"{folder}/MemTrace.Annotations.txt", lines)],
+            new TestOptions(properties)
         );
-        var findings = await CodeBlock
+        var findings = await UserProgram
             .Compile(source)
             .WithAnalyzers([new MT4004UncheckedProject()], options)
             .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);

@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>All ways to write an update of a number mean the same to the fixes.</summary>
+[LongTest]
 public sealed class NumberUpdateTests
 {
     private static readonly Dictionary<string, string> s_subtractions = new()

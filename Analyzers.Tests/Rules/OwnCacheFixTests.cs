@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Fixes faults around a user's own cache and counter, and runs the code before and after.</summary>
+[LongTest]
 public sealed class OwnCacheFixTests
 {
     public static TheoryData<FixCase> Fixable =>
@@ -16,7 +17,7 @@ public sealed class OwnCacheFixTests
 
     public static TheoryData<FixCase> Unsafe => FixCases.Of("OwnCacheUnsafe");
 
-    [Theory, LongTest]
+    [Theory]
     [MemberData(nameof(Fixable))]
     public async Task OneRun_CorrectsTheCount_AndKeepsTheResults(FixCase named)
     {

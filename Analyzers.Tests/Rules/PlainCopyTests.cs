@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>The same uses get the same findings for every plain type and every way to compute its size.</summary>
+[LongTest]
 public sealed class PlainCopyTests
 {
     private static readonly (string Type, string Size)[] s_sizes =

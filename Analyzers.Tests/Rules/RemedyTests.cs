@@ -1,7 +1,6 @@
 using System.Globalization;
 using MemTrace.Analyzers.Paths.Ir;
 using MemTrace.Analyzers.Rules;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Programs;
 
 namespace MemTrace.Analyzers.Tests.Rules;

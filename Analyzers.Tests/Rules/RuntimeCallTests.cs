@@ -1,5 +1,4 @@
 using System.Globalization;
-using MemTrace.Analyzers.Tests.Docs;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -81,7 +80,7 @@ public sealed class RuntimeCallTests
 
     private static async Task<string> MessageAsync(string rule, string members)
     {
-        var program = CodeBlock.Compile($"public class Store(EntryCache cache, MemoryTrace memory) {{ {members} }}");
+        var program = UserProgram.Compile($"public class Store(EntryCache cache, MemoryTrace memory) {{ {members} }}");
         var findings = await AllAnalyzers.RunAsync(program, new AnalyzerOptions([]));
         return Assert.Single(findings, finding => finding.Id == rule).GetMessage(CultureInfo.InvariantCulture);
     }

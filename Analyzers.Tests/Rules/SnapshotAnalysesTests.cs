@@ -10,6 +10,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
+[LongTest]
 public sealed class SnapshotAnalysesTests
 {
     private const string Holder =

@@ -4,7 +4,6 @@ using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Rules.Configuration;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Baselines;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 
@@ -46,20 +45,15 @@ public sealed class StoppedAnalysisTests
     public async Task MemberWithTooManyPaths_IsMT5002() =>
         Assert.Equal("MT5002", await HolderRun.RulesInAsync(s_manyPaths));
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("MT5002/paths", "M:Applier.Apply(System.Boolean[])", "")]
     [InlineData("MT5002/paths", "M:Old.Applier.Apply(System.Boolean[])", "")]
     [InlineData("MT5002/lender", "M:Applier.Apply(System.Boolean[])", "MT5002")]
     [InlineData("MT5002/paths", "M:Applier.Other", "MT5002")]
     public async Task BaselineEntry_NamesTheMemberWithTooManyPaths(string checkId, string target, string rules) =>
-        Assert.Equal(
-            rules,
-            await HolderRun.RulesInAsync(
-                BaselineFile.AttributeFor(Descriptors.MT5002AnalysisStopped, target, checkId) + s_manyPaths
-            )
-        );
+        Assert.Equal(rules, await HolderRun.RulesInAsync(HolderRun.Entry(checkId, target) + s_manyPaths));
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("M:Applier.Apply(System.Boolean[])", 1)]
     [InlineData("M:Applier.Stop", 0)]
     public void BaselineEntry_IsInUse_OnlyAtTheMemberWithTooManyPaths(string member, int accepted)

@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A partial amount travels with its copy, and other code subtracts it. Each test runs the fixed class.</summary>
+[LongTest]
 public sealed class StoredAmountFixTests
 {
     private const string Report = "trace.Report(committed);";

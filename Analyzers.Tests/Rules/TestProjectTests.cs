@@ -1,7 +1,5 @@
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
-using MemTrace.Tool.Checking;
-using MemTrace.Tool.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Rules;
@@ -9,7 +7,7 @@ namespace MemTrace.Analyzers.Tests.Rules;
 /// <summary>A test project gets no finding about counts or holders in its own code.</summary>
 public sealed class TestProjectTests
 {
-    private const string Faults = $$"""
+    internal const string Faults = $$"""
         {{HolderRun.Cache}}
         public class Tests(ICache pages, Cache cache)
         {
@@ -48,20 +46,6 @@ public sealed class TestProjectTests
         workspace.Configure(rule, "warning");
 
         Assert.Equal($"{rule} MT3003", IdsOf(await workspace.FindingsAsync()));
-    }
-
-    [Fact]
-    public async Task Check_CountsNoPlaceAndShowsNoHolder_AndSaysWhy()
-    {
-        var options = new TestOptions(new Dictionary<string, string> { ["build_property.IsTestProject"] = "true" });
-        var compilation = HolderRun.Project("Tests", Faults, HolderRun.Project("Product", ""));
-        LoadedProject project = new("Tests", Path.GetFullPath("/Tests/Tests.csproj"), compilation, new([], options));
-
-        var target = new SolutionHolders([project]).AddTo(await TargetResult.CheckAsync(project), project);
-
-        Assert.Equal("MT3003", Assert.Single(target.Findings).Rule.Id);
-        Assert.Empty(target.Copies);
-        Assert.StartsWith("a test project", new ProjectResult(project.Path, [target]).Remark);
     }
 
     private static string IdsOf(IEnumerable<Diagnostic> findings) =>

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A fix must make its copy clean. It is not enough that the fault becomes undecided.</summary>
+[LongTest]
 public sealed class UndecidedFixTests
 {
     private const string ReportedTwice = """

@@ -4,6 +4,7 @@ using MemTrace.CodeFixes.Counting;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>Applies a fix, runs the class through each constructor, and reads the trace.</summary>
+[LongTest]
 public sealed class WatchFixTests
 {
     private const int PageSize = 100_000;

@@ -1,5 +1,3 @@
-using MemTrace.Analyzers.Tests.Package;
-
 namespace MemTrace.Analyzers.Tests.Services;
 
 /// <summary>A whole correct program in <c>Name.service</c>, and the faults for it in <c>Name.faults</c>.</summary>

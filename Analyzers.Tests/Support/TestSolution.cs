@@ -1,6 +1,5 @@
+using System.Reflection;
 using MemTrace.Analyzers.Generator;
-using MemTrace.Tool.Projects;
-using MemTrace.Tour.Sdk;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -9,7 +8,7 @@ using Microsoft.CodeAnalysis.Text;
 namespace MemTrace.Analyzers.Tests.Support;
 
 /// <summary>A workspace whose projects have one file each, in a temporary folder. It needs no MSBuild.</summary>
-internal sealed class TestSolution : IDisposable
+internal class TestSolution : IDisposable
 {
     public const string Cache = """
         public sealed class Cache
@@ -53,14 +52,19 @@ internal sealed class TestSolution : IDisposable
     private const string Usings =
         "global using System; global using System.Collections.Generic; global using System.Linq; global using System.Threading.Tasks;";
 
-    private readonly TemporaryFolder _folder = new();
+    private static readonly AnalyzerFileReference s_package = new(
+        typeof(AttributeGenerator).Assembly.Location,
+        new Loader()
+    );
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("memtrace-");
     private readonly AdhocWorkspace _workspace = new();
 
     public TestSolution() => Solution = _workspace.CurrentSolution;
 
     public Solution Solution { get; set; }
 
-    public string Folder => _folder.Path;
+    public string Folder => _folder.FullName;
 
     public static string OutboxWith(string member) =>
         Outbox.Replace("public void Drop", $"{member}\n\n    public void Drop", StringComparison.Ordinal);
@@ -103,9 +107,7 @@ internal sealed class TestSolution : IDisposable
             metadataReferences: TestCompilation.Empty.References.Where(library =>
                 Path.GetFileName(library.Display)!.StartsWith("System.", StringComparison.Ordinal)
             ),
-            analyzerReferences: hasPackage
-                ? [new UnresolvedAnalyzerReference(typeof(AttributeGenerator).Assembly.Location)]
-                : []
+            analyzerReferences: hasPackage ? [s_package] : []
         );
         var file = DocumentInfo.Create(
             DocumentId.CreateNewId(info.Id),
@@ -117,10 +119,7 @@ internal sealed class TestSolution : IDisposable
             .AddProject(info)
             .AddDocument(file)
             .AddDocument(DocumentId.CreateNewId(info.Id), "Usings.g.cs", Usings);
-        Solution = added.WithProjectAnalyzerReferences(
-            info.Id,
-            Generators.WithOwnGenerators(added).GetProject(info.Id)!.AnalyzerReferences
-        );
+        Solution = added.WithProjectAnalyzerReferences(info.Id, AnalyzersOf(added.GetProject(info.Id)!));
     }
 
     /// <summary>Gives a project a global configuration file with one line.</summary>
@@ -143,6 +142,16 @@ internal sealed class TestSolution : IDisposable
     public void Dispose()
     {
         _workspace.Dispose();
-        _folder.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    /// <summary>An editor loads the project's own.</summary>
+    protected virtual IEnumerable<AnalyzerReference> AnalyzersOf(Project project) => project.AnalyzerReferences;
+
+    private sealed class Loader : IAnalyzerAssemblyLoader
+    {
+        public void AddDependencyLocation(string fullPath) { }
+
+        public Assembly LoadFromPath(string fullPath) => Assembly.LoadFrom(fullPath);
     }
 }

@@ -55,9 +55,7 @@ public sealed class AttributeGenerator : IIncrementalGenerator
             .GroupBy(static type => type.Name)
             .Where(same => same.Count() == 1 || same.Any(type => IsOwn(type, compilation)));
         var missing = AttributeSources.Names.RemoveRange(usable.Select(static same => same.Key));
-        return
-            missing.IsEmpty
-            || compilation.Assembly.GetTypeByMetadataName(AttributeSources.Embedded) is not null
+        return missing.IsEmpty || compilation.Assembly.GetTypeByMetadataName(AttributeSources.Embedded) is not null
             ? missing
             : missing.Add(AttributeSources.Embedded);
     }

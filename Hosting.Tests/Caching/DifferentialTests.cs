@@ -6,6 +6,7 @@ using Microsoft.Extensions.Primitives;
 namespace MemTrace.Hosting.Tests;
 
 /// <summary>Runs the same random calls on the traced and the plain cache.</summary>
+[LongTest]
 public sealed class DifferentialTests : CacheTest
 {
     [Theory]

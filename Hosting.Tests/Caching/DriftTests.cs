@@ -3,6 +3,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace MemTrace.Hosting.Tests;
 
 /// <summary>Values whose cost changes after they are set.</summary>
+[LongTest]
 public sealed class DriftTests : CacheTest
 {
     [Theory]

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace MemTrace.Hosting.Tests;
 
 /// <summary>Values with more objects than a write visits.</summary>
+[LongTest]
 public sealed class LargeValueTests : CacheTest
 {
     [Fact]
@@ -75,7 +76,7 @@ public sealed class LargeValueTests : CacheTest
         Assert.InRange(Root.PeakBytes, 105_000_000, 107_000_000);
     }
 
-    [Fact, LongTest]
+    [Fact]
     public void FastWritesOfLongChains_StayNearTheLimit()
     {
         Root.LimitBytes = 15_000_000;
@@ -100,7 +101,7 @@ public sealed class LargeValueTests : CacheTest
         Assert.InRange(Root.PeakBytes, 2_400_000, 5_000_000);
     }
 
-    [Theory, LongTest]
+    [Theory]
     [InlineData(16, CacheItemPriority.Normal, 4)]
     [InlineData(16, CacheItemPriority.NeverRemove, 8)]
     [InlineData(64, CacheItemPriority.Normal, 8)]

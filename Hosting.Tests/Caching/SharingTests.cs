@@ -3,6 +3,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace MemTrace.Hosting.Tests;
 
+[LongTest]
 public sealed class SharingTests : CacheTest
 {
     [Fact]

@@ -113,7 +113,7 @@ public sealed class FullHostTests : SimulatedHostTest
         Assert.Equal(HealthStatus.Unhealthy, await HealthAfterAsync(seconds: 30, "/keep"));
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task FailedAllocation_DegradesHealthForAWhile_AndBarsItsEndpoint()
     {
         await StartGuardedAsync(app => app.MapGet("/double", () => new long[int.MaxValue].Length));
@@ -127,7 +127,7 @@ public sealed class FullHostTests : SimulatedHostTest
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusAsync("/double"));
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task LiveHeapAboveTwoThirds_LogsItsHoldersOnce_WithoutARequest()
     {
         Builder.Services.AddSingleton<Outbox>();
@@ -160,7 +160,7 @@ public sealed class FullHostTests : SimulatedHostTest
         }
     }
 
-    [Theory, OwnProcess]
+    [Theory, LongTest, OwnProcess]
     [InlineData(false, "HoldersUnknown LargestHolders")]
     [InlineData(true, "LargestHolders")]
     public async Task ReadingForTheLog_GivesUpBeforeItCausesRefusals_AndIsRepeatedInAFullHeap(

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Internal;
 
 namespace MemTrace.Hosting.Tests;
 
+[LongTest]
 public sealed class PlainCacheTests : SimulatedHostTest
 {
     private readonly Clock _clock = new();
@@ -91,7 +92,7 @@ public sealed class PlainCacheTests : SimulatedHostTest
         Assert.InRange(new MemoryTrace("test").Recount(new List<object> { Caches }).HeldBytes, 0, 1_000_000);
     }
 
-    [Fact, LongTest, OwnProcess]
+    [Fact, OwnProcess]
     public async Task LimitOnTheServices_CompactsThePlainCache_InsteadOfRefusing()
     {
         Builder.Services.AddMemoryCache().AddSingleton(HostPlatform.Real);

@@ -5,6 +5,7 @@ using MemTrace.Tests.Watches;
 namespace MemTrace.Tests.Growth;
 
 /// <summary>Other tests that change the same objects, and walks that meet such a change.</summary>
+[LongTest]
 public sealed class DisturbanceTests
 {
     [Fact]

@@ -38,7 +38,7 @@ public sealed class HolderGrowthTests : WatchTest
 
     public static TheoryData<string> DoubleNames => [.. Doubles.ByName.Keys];
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public void WeakTable_GrowsOnlyIfItsKeysLive()
     {
         ConditionalWeakTable<object, byte[]> table = [];
@@ -131,7 +131,7 @@ public sealed class HolderGrowthTests : WatchTest
         Assert.Equal("Nothing grows in 128 runs.", growth.ToString());
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void OwnArrayThatDoubles_IsFound_AtAnyPaceAndFirstSize()
     {
         for (int first = 1; first <= 16; first++)

@@ -8,7 +8,7 @@ public sealed class MeasurementTests : WatchTest
 {
     private readonly Broker _broker = new();
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public void Work_RunsOnTheCallersThread_SoManyTimes()
     {
         List<int> threads = [];
@@ -22,7 +22,7 @@ public sealed class MeasurementTests : WatchTest
         Assert.Equal(16 + 128, runs);
     }
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public async Task AsynchronousRuns_DoNotOverlap_AndMoreOfThemReachALimit()
     {
         int running = 0;

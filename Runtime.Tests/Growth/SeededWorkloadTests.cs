@@ -2,6 +2,7 @@ using MemTrace.Tests.Support;
 
 namespace MemTrace.Tests.Growth;
 
+[LongTest]
 public sealed class SeededWorkloadTests
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace MemTrace.Tests.Heap;
 
 /// <summary>The writer runs inside the walk, so its pace does not depend on the machine.</summary>
 /// <remarks>The walk knows these queues by internal names. This fails if one changes.</remarks>
+[LongTest]
 public sealed class BusyQueueTests : WatchTest
 {
     private const int Messages = 3000;

@@ -28,7 +28,7 @@ public sealed class PausedMethodTests : WatchTest
 
     public static TheoryData<string> OtherFormats => [.. s_otherFormats.Keys];
 
-    [Fact, OwnProcess]
+    [Fact, LongTest, OwnProcess]
     public void Walk_FindsExactlyWhatTheCollectorKeeps_BesideCompactingCollections() =>
         Assert.Empty(PausedSurvey.Run(LongTests.Scale(400)));
 

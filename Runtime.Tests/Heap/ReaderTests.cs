@@ -86,7 +86,7 @@ public sealed class ReaderTests : WatchTest
         Assert.Equal((2, 2), (watched / Size, held / Size));
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task FieldThatAHotReloadHasAdded_IsRead() =>
         Assert.Equal(
             ["before: 200", "met after the edit: 1200", "met before the edit: 1200"],

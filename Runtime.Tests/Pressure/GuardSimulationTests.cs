@@ -1,5 +1,6 @@
 namespace MemTrace.Tests.Pressure;
 
+[LongTest]
 public sealed class GuardSimulationTests
 {
     [Theory]

@@ -1,6 +1,7 @@
 namespace MemTrace.Tests.Pressure;
 
 /// <summary>Producers that are faster than appliers, for a while: memory has to stay under the limit, by eviction and by rejecting.</summary>
+[LongTest]
 public sealed class OverrunSimulationTests(ITestOutputHelper output)
 {
     private const int Groups = 40;

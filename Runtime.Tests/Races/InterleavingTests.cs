@@ -11,6 +11,7 @@ namespace MemTrace.Tests.Races;
 /// the scheduling of tasks, such as Coyote, would not see the gate, which is a compare-and-swap of the library's own, without calls of
 /// that tool inside it; and where threads only take turns between calls, all orders are few enough to run every one of them.
 /// </remarks>
+[LongTest]
 public sealed class InterleavingTests
 {
     [Theory]

@@ -90,7 +90,7 @@ public sealed class BufferTests : WatchTest
         });
     }
 
-    [Fact]
+    [Fact, LongTest]
     public void SeededSmallArrays_AreBuffersExactlyInARowWithOverAMegabyte_AndAnyCountCoversThem()
     {
         Assert.All(Enumerable.Range(0, LongTests.Scale(120)), seed =>

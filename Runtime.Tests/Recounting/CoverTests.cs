@@ -63,7 +63,7 @@ public sealed class CoverTests : WatchTest
     }
 
     /// <summary>Another process runs it, because a test of this one needs the first use of that trace.</summary>
-    [Fact]
+    [Fact, LongTest]
     public async Task WatchOnlyInTheDefaultTrace_IsNamed() =>
         Assert.Single(
             await SubjectProcess.RunAsync("watch-in-default"),

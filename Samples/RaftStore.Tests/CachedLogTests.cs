@@ -92,6 +92,10 @@ public sealed class CachedLogTests : IAsyncDisposable
             await Log.AppendAsync(Write(version, valueBytes), Token);
             if (version % 10 == 0)
                 await Log.CommitAsync(version, Token);
+
+            // Only an entry that is copied before its eviction dangles, and on a busy machine the log's applier lags.
+            if (version == 10)
+                await Log.WaitForApplyAsync(version, Token);
         }
 
         await Wait.UntilAsync(

@@ -16,6 +16,14 @@ internal sealed class Workshop(IAnsiConsole console, CancellationToken cancellat
     /// <summary>The store that is checked and fixed.</summary>
     public const string After = "after";
 
+    private static readonly Dictionary<string, string> s_environment = new()
+    {
+        // The compiler that has built the tour is still running.
+        ["UseSharedCompilation"] = "true",
+        // Each command is over before optimizing its code pays.
+        ["DOTNET_TC_CallCounting"] = "0",
+    };
+
     private readonly TemporaryFolder _folder = new();
 
     public IAnsiConsole Console => console;
@@ -75,7 +83,8 @@ internal sealed class Workshop(IAnsiConsole console, CancellationToken cancellat
                 packageCache,
                 arguments,
                 cancellationToken,
-                line => ShowProgress(status, activity, line)));
+                line => ShowProgress(status, activity, line),
+                s_environment));
         return result!;
     }
 

@@ -99,7 +99,11 @@ public sealed class BuildTests(UserSolution solution)
     [Fact]
     public async Task Clone_WorksWithoutThePackage()
     {
-        solution.AddExecutable("Cloned", ["App", "Library"], $"""<Import Project="{Repository}/MemTrace.targets" />""");
+        solution.AddExecutable(
+            "Cloned",
+            ["App", "Library"],
+            $"""<Import Project="{Repository.Folder}/MemTrace.targets" />"""
+        );
 
         // Other tests use the repository's build output, so it must stay as it is.
         (
@@ -107,7 +111,7 @@ public sealed class BuildTests(UserSolution solution)
                 "Cloned",
                 "run",
                 "-c",
-                Configuration,
+                Repository.Configuration,
                 Sanitize,
                 "-p:BuildProjectReferences=false",
                 "-p:RestoreRecursive=false"

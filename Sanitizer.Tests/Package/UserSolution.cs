@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 using MemTrace.Tour.Sdk;
 
@@ -18,11 +17,7 @@ public sealed class UserSolution : IAsyncLifetime
 
     private readonly TemporaryFolder _folder = new();
 
-    public static string Repository { get; } = Path.GetFullPath(Metadata("RepositoryFolder"));
-
-    public static string Configuration => Metadata("Configuration");
-
-    private static string Programs => Path.Combine(Repository, "Sanitizer.Tests", "Package", "Programs");
+    private static string Programs => Path.Combine(Repository.Folder, "Sanitizer.Tests", "Package", "Programs");
 
     /// <summary>The projects share a compiler process that nobody else uses.</summary>
     private string CompilerPipe => Path.GetFileName(_folder.Path) + "-compiler";
@@ -45,25 +40,23 @@ public sealed class UserSolution : IAsyncLifetime
             "CodeFixes",
             "--no-build",
             "-c",
-            Configuration,
+            Repository.Configuration,
             "-o",
             PathOf("feed"),
             $"-p:PackageVersion={Version}",
             $"-p:NuspecOutputPath={PathOf("nuspec")}",
             "-m:1",
         ];
-        (await DotNet.RunAsync(Repository, packageCache: null, pack, TestContext.Current.CancellationToken)).EndedWith(
-            0
-        );
+        (
+            await DotNet.RunAsync(Repository.Folder, packageCache: null, pack, TestContext.Current.CancellationToken)
+        ).EndedWith(0);
         Write(
             "Directory.Build.props",
             $"""
             <Project>
               <PropertyGroup>
                 <RestoreAdditionalProjectSources>{PathOf("feed")}</RestoreAdditionalProjectSources>
-                <RestoreAdditionalProjectFallbackFolders>{Metadata(
-                "PackageCache"
-            )}</RestoreAdditionalProjectFallbackFolders>
+                <RestoreAdditionalProjectFallbackFolders>{Repository.PackageCache}</RestoreAdditionalProjectFallbackFolders>
                 <RestorePackagesPath>{PathOf("packages")}</RestorePackagesPath>
                 <UseSharedCompilation>true</UseSharedCompilation>
                 <SharedCompilationId>{CompilerPipe}</SharedCompilationId>
@@ -83,7 +76,7 @@ public sealed class UserSolution : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        string[] shutdown = [Metadata("CompilerServer"), $"-pipename:{CompilerPipe}", "-shutdown"];
+        string[] shutdown = [Repository.CompilerServer, $"-pipename:{CompilerPipe}", "-shutdown"];
         if (LongTests.AreWhole)
             await DotNet.RunAsync(_folder.Path, packageCache: null, shutdown, CancellationToken.None);
         _folder.Dispose();
@@ -109,7 +102,7 @@ public sealed class UserSolution : IAsyncLifetime
             <PropertyGroup>
               <TargetFrameworks>netstandard2.0</TargetFrameworks>
               <SignAssembly>true</SignAssembly>
-              <AssemblyOriginatorKeyFile>{Repository}/Sanitizer/Checker/StrongName.snk</AssemblyOriginatorKeyFile>
+              <AssemblyOriginatorKeyFile>{Repository.Folder}/Sanitizer/Checker/StrongName.snk</AssemblyOriginatorKeyFile>
               <GeneratePackageOnBuild>true</GeneratePackageOnBuild>
             </PropertyGroup>
             <ItemGroup>{AnalyzersPackage}<PackageReference Include="System.Memory" Version="4.5.5" /></ItemGroup>
@@ -159,12 +152,6 @@ public sealed class UserSolution : IAsyncLifetime
             environment: environment
         );
     }
-
-    private static string Metadata(string key) =>
-        typeof(UserSolution)
-            .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-            .Single(attribute => attribute.Key == key)
-            .Value!;
 
     private string ReportFolder(string project) => PathOf($"{project}/bin/Debug/net11.0/memtrace-reports");
 

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Differential.Balancing;
 
 /// <summary>A fix leaves no wrong count: the account equals a recount while the copy is held, and ends at zero on every path.</summary>
+[LongTest]
 public sealed class BalanceTests
 {
     /// <summary>One fix can reveal the finding for the next.</summary>

@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Findings.Driver;
 
+[LongTest]
 public class FailuresTests
 {
     private readonly TestSite _site = new(3);

@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Findings.Driver;
 
 /// <summary>A callee that is too large to run puts only those copies in doubt that it does more than borrow.</summary>
+[LongTest]
 public class LargeCalleeTests
 {
     private static readonly string s_filler = string.Concat(Enumerable.Repeat("Console.WriteLine(1);", 1_000));

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders.Excuses;
 
 /// <summary>Each excuse lets a correct program pass, and not its faulty twin.</summary>
+[LongTest]
 public sealed class ExcuseTests
 {
     public static TheoryData<string> Correct => SampleOf(isCorrect: true);

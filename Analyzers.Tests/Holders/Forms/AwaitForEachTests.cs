@@ -1,5 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Holders.Forms;
 
+[LongTest]
 public sealed class AwaitForEachTests
 {
     private const string Copy = "var copy = cache.Get(1).ToArray(); ";

@@ -1,6 +1,7 @@
 namespace MemTrace.Analyzers.Tests.Holders.Forms;
 
 /// <summary>A handle has no bytes. It gets them from the cache inside a member that the compiler calls.</summary>
+[LongTest]
 public sealed class ImplicitCallTests
 {
     private const string Conversion = "public static implicit operator byte[](Row row) => row.Load();";

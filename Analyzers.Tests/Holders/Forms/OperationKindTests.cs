@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders.Forms;
 
+[LongTest]
 public sealed class OperationKindTests
 {
     private const string Types = """

@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Rules;
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
 /// <summary>How often the build of the top project of a chain runs the holder analysis.</summary>
+[LongTest]
 public sealed class AnalysisCountTests
 {
     private const string Cache =

@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
+[LongTest]
 public sealed class CompilationCacheTests
 {
     private const string Source = "public class Cache { [MemTrace.LendsMemory] public byte[] Get() => null; }";

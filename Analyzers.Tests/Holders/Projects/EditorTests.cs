@@ -12,6 +12,7 @@ using static MemTrace.Analyzers.Tests.Support.TestSolution;
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
 /// <summary>What an open file shows of the holders in a solution, and what its light bulb does.</summary>
+[LongTest]
 public sealed class EditorTests : IDisposable
 {
     private const string Accept = "Accept this holder";

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Holders.Projects;
 
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
+[LongTest]
 public class LinkedAnnotationTests
 {
     private const string Lender = "LendsMemory ; Cache.Get";

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
+[LongTest]
 public class LinkingTests
 {
     private static readonly TestProject Storage = new(

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace MemTrace.Analyzers.Tests.Holders.Projects;
 
+[LongTest]
 public class ProjectDiagnosticTests
 {
     private const string Id = "MT1010";

@@ -3,7 +3,6 @@ using MemTrace.Analyzers.Contracts;
 using MemTrace.Analyzers.Generator;
 using MemTrace.Analyzers.Holders.Projects;
 using MemTrace.Analyzers.Tests.Contracts;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

@@ -11,6 +11,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Holders.Reuse;
 
+[LongTest]
 public sealed class HolderReuseTests
 {
     private const string Caret = "/*caret*/";

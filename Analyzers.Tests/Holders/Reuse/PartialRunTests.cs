@@ -10,6 +10,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders.Reuse;
 
 /// <summary>In the members, an edit changes each <c>&lt;&lt;before|after&gt;&gt;</c>.</summary>
+[LongTest]
 public sealed class PartialRunTests
 {
     private const string Store = "_kept.Add(_cache.Bytes(1))";

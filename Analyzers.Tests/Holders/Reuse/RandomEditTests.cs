@@ -8,6 +8,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders.Reuse;
 
 /// <summary>After seeded edits, each reused result equals a fresh one. An edit chooses another text for one <c>&lt;&lt;a|b&gt;&gt;</c>.</summary>
+[LongTest]
 public sealed partial class RandomEditTests
 {
     private const string Storage = """
@@ -103,7 +104,7 @@ public sealed partial class RandomEditTests
     public static TheoryData<string> Programs => HolderProgramTests.Names;
 
     /// <summary>An even seed has the storage in a referenced project.</summary>
-    [Theory, LongTest]
+    [Theory]
     [MemberData(nameof(Seeds))]
     public async Task EditsInAWorkspace_GiveTheResultsOfFreshRuns(int seed)
     {
@@ -143,7 +144,7 @@ public sealed partial class RandomEditTests
     }
 
     /// <summary>The stored programs reach each part of the analysis, so this shows a read that the footprint lacks.</summary>
-    [Theory, LongTest]
+    [Theory]
     [MemberData(nameof(Programs))]
     public void TypingABodyOfAStoredProgram_GivesTheResultOfAFreshRun(string name)
     {

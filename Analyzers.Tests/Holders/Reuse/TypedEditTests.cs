@@ -9,6 +9,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders.Reuse;
 
 /// <summary>The stored programs reach each part of the analysis. After edits to their bodies, a partial run gives the result of a fresh one.</summary>
+[LongTest]
 public sealed class TypedEditTests
 {
     private const int EditsPerProgram = 8;

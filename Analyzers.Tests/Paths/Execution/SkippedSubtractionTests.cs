@@ -4,6 +4,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Paths.Execution;
 
 /// <summary>An amount that is added for an <c>await</c> must be subtracted on every path, also with <c>GrowingOnly</c>.</summary>
+[LongTest]
 public sealed class SkippedSubtractionTests
 {
     private const string Send = "await peer.WriteAsync(copy);";

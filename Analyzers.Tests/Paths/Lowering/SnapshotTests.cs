@@ -1,5 +1,4 @@
 using MemTrace.Analyzers.Paths.Ir;
-using MemTrace.Analyzers.Tests.Package;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 

@@ -1,11 +1,11 @@
 using System.Buffers;
 using System.Reflection;
 using MemTrace.Analyzers.Paths.Models;
-using MemTrace.Analyzers.Tests.Package;
 
 namespace MemTrace.Analyzers.Tests.Paths.Models;
 
 /// <summary>Makes someone decide about each member that a new .NET adds for bytes. <c>MembersWithoutRow.txt</c> has the reasons to write no row.</summary>
+[LongTest]
 public sealed class ByteMemberTests
 {
     /// <summary>The rows that say what a member does with bytes.</summary>

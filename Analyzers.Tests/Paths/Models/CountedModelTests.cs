@@ -3,6 +3,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Paths.Models;
 
 /// <summary>Each operation of a measured collection is clean with its update of the counter, and MT2008 without.</summary>
+[LongTest]
 public sealed class CountedModelTests
 {
     private const string Map = "_c.Add(key, value);";

@@ -1,9 +1,9 @@
 using MemTrace.Analyzers.Paths.Models;
-using MemTrace.Analyzers.Tests.Package;
 
 namespace MemTrace.Analyzers.Tests.Paths.Models;
 
 /// <summary>Compares the models with the .NET libraries by running the lines of <c>Snippets.txt</c> on both.</summary>
+[LongTest]
 public class RealLibraryTests
 {
     private static readonly string[] NotComparable =

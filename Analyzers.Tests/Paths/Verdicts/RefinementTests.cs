@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Paths.Verdicts;
 
 /// <summary>What a long member gets, where a coarse or sliced exploration has to stand.</summary>
+[LongTest]
 public class RefinementTests
 {
     private static readonly string s_branches = string.Concat(

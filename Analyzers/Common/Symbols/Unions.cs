@@ -24,8 +24,9 @@ internal static class Unions
         {
             { MethodKind: MethodKind.Constructor, DeclaredAccessibility: Accessibility.Public, Parameters: [_] } =>
                 method.ContainingType.IsUnion,
-            { IsStatic: true, Name: "Create", Parameters: [_], ContainingType.Name: "IUnionMembers" } =>
-                method.ReturnType.IsUnion,
+            { IsStatic: true, Name: "Create", Parameters: [_], ContainingType.Name: "IUnionMembers" } => method
+                .ReturnType
+                .IsUnion,
             _ => false,
         };
 

@@ -48,7 +48,7 @@ internal sealed class MeasureStep : TourStep
 
     private static async Task<IReadOnlyList<StoreMoment>> RunAsync(Workshop workshop, string store)
     {
-        DotNetResult run = await workshop.RunInStoreAsync($"Running the store as it was {store} the fix", store, "run", "--no-build");
+        DotNetResult run = await workshop.RunInStoreAsync($"Running the store as it was {store} the fix", store, "bin/Debug/net11.0/Store.dll");
         return run.ExitCode == 0
             ? [.. run.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StoreMoment.Parse)]
             : throw new UnexpectedOutcomeException($"The store as it was {store} the fix failed:\n{run.Output}");

@@ -10,14 +10,12 @@ internal sealed class PackStep : TourStep
 
     public override async Task<string> TakeAsync(Workshop workshop)
     {
-        foreach (string project in (string[])["CodeFixes", "Runtime"])
+        // The packages are optimized in Debug too, and 'dotnet test' then finds them built.
+        DotNetResult packed = await workshop.RunInRepositoryAsync(
+            "Packing", "pack", "Samples/Tour/Packages.slnf", "-c", "Debug", "-o", workshop.Feed, "--nologo");
+        if (packed.ExitCode != 0)
         {
-            DotNetResult packed = await workshop.RunInRepositoryAsync(
-                $"Packing {project}", "pack", project, "-c", "Release", "-o", workshop.Feed, "--nologo");
-            if (packed.ExitCode != 0)
-            {
-                throw new UnexpectedOutcomeException($"Packing {project} failed:\n{packed.Output}");
-            }
+            throw new UnexpectedOutcomeException($"Packing failed:\n{packed.Output}");
         }
 
         FileInfo[] packages = [.. new DirectoryInfo(workshop.Feed).GetFiles("*.nupkg").OrderBy(file => file.Name, StringComparer.Ordinal)];

@@ -29,7 +29,7 @@ internal sealed partial class BuildFiles(InstallLayout layout)
                 ),
             ToolPackages.Version
         );
-        file.Replace(OldestFrameworkOfRuntime(), $"{RuntimePackage.OldestFramework}.0");
+        file.Replace(OldestFrameworkOfRuntime(), $"{RuntimePackage.OldestFramework}");
 
         var targets = file.Elements("Target").Select(NameOf).ToList();
         foreach (var target in XElement.Parse(Template()).Elements("Target").ExceptBy(targets, NameOf))
@@ -88,7 +88,9 @@ internal sealed partial class BuildFiles(InstallLayout layout)
     private XmlFile Open(string path, string initialText) =>
         _files.TryGetValue(path, out var file) ? file : _files[path] = XmlFile.Open(path, initialText);
 
-    /// <summary>The version in the two conditions that choose between the packages, if it is older than the runtime.</summary>
-    [GeneratedRegex("""(?<=Include="MemTrace(\.Analyzers)?"[^>]*'\$\(TargetFrameworkVersion\)', ')(\d|10)\.0(?=')""")]
+    /// <summary>A major version before the runtime's, in the two conditions that choose between the packages, and in their comment.</summary>
+    [GeneratedRegex(
+        """(?<=Include="MemTrace(\.Analyzers)?"[^>]*'\$\(TargetFrameworkVersion\)', '|MemTrace needs \.NET )(\d|10)(?=\.)"""
+    )]
     private static partial Regex OldestFrameworkOfRuntime();
 }

@@ -94,5 +94,8 @@ internal static class InstallAdvice
         );
 
     private static string NamesOf(IEnumerable<LoadedProject> targets) =>
-        string.Join(", ", targets.Select(target => $"{Path.GetFileNameWithoutExtension(target.Path)} ({target.Framework})"));
+        string.Join(
+            ", ",
+            targets.Select(target => $"{Path.GetFileNameWithoutExtension(target.Path)} ({target.Framework})")
+        );
 }

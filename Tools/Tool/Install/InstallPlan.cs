@@ -81,13 +81,16 @@ internal sealed class InstallPlan
         SymbolsNamed([nameof(EntryCache)], target.Compilation).Any(symbol => symbol is null);
 
     /// <summary>The attributes do not count, because the analyzers generate them.</summary>
-    private static bool CallsRuntime(LoadedProject target) =>
-        TraceMembers.TypeIn(target.Compilation) is { ContainingAssembly: { Name: ToolPackages.Runtime } runtime } trace
-        && SymbolsNamed(
-                [.. trace.ContainingNamespace.GetTypeMembers().Select(type => type.Name).Except(AttributeSources.Names)],
-                target.Compilation
-            )
-            .Any(symbol => runtime.Equals(symbol?.ContainingAssembly, SymbolEqualityComparer.Default));
+    private static bool CallsRuntime(LoadedProject target)
+    {
+        if (TraceMembers.TypeIn(target.Compilation) is not { } trace || !IsOfRuntime(trace))
+            return false;
+
+        var types = trace.ContainingNamespace.GetTypeMembers().Select(type => type.Name);
+        return SymbolsNamed([.. types.Except(AttributeSources.Names)], target.Compilation).Any(IsOfRuntime);
+
+        static bool IsOfRuntime(ISymbol? symbol) => symbol?.ContainingAssembly?.Name == ToolPackages.Runtime;
+    }
 
     /// <summary>What each use of these names stands for. Null for one that does not compile.</summary>
     private static IEnumerable<ISymbol?> SymbolsNamed(HashSet<string> names, Compilation code) =>

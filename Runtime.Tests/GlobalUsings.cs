@@ -1,2 +1,0 @@
-// The attributes of xunit, in every test file.
-global using Xunit;
