@@ -19,6 +19,8 @@ public sealed class PackagesFileTests
         ("GateOnNet10", Enforce + Net10, "MemTrace.Analyzers", true),
         ("Restored", Enforce + "<_MemTraceAnalyzerFolder>analyzers/</_MemTraceAnalyzerFolder>", "MemTrace", false),
         ("WithoutPackage", Enforce + "<UsingMicrosoftNETSdk>false</UsingMicrosoftNETSdk>", "", false),
+        ("OptedOut", Enforce + "<Excluded>All</Excluded>", "MemTrace", false),
+        ("WithoutBuildFiles", Enforce + "<Excluded>build;buildTransitive</Excluded>", "MemTrace", true),
         ("Tests", Enforce + "<IsTestProject>true</IsTestProject>", "MemTrace", false),
         ("Editor", Enforce + "<DesignTimeBuild>true</DesignTimeBuild>", "MemTrace", false),
         ("Suppressed", Enforce + "<NoWarn>CS1591;\n mt4004,CS0436</NoWarn>", "MemTrace", false),
@@ -35,7 +37,7 @@ public sealed class PackagesFileTests
             """
             <Project>
               <ItemGroup><Case Include="Cases/*.csproj" /></ItemGroup>
-              <Target Name="All"><MSBuild Projects="@(Case)" Targets="Show;CoreCompile" /></Target>
+              <Target Name="All"><MSBuild Projects="%(Case.Identity)" Targets="CoreCompile" ContinueOnError="ErrorAndContinue" /></Target>
             </Project>
             """
         );
@@ -60,7 +62,8 @@ public sealed class PackagesFileTests
                 <TargetFrameworkVersion>v11.0</TargetFrameworkVersion>
                 {properties}
               </PropertyGroup>
-              <Target Name="Show"><Message Importance="high" Text="[$(MSBuildProjectName) gets @(PackageReference)]" /></Target>
+              <ItemGroup Condition="'$(Excluded)' != ''"><PackageReference Include="MemTrace" ExcludeAssets="$(Excluded)" /></ItemGroup>
+              <Target Name="Show" BeforeTargets="MemTraceCheckRestore"><Message Importance="high" Text="[$(MSBuildProjectName) gets @(PackageReference)]" /></Target>
               <Target Name="CoreCompile" />
               <Import Project="{Repository.Folder}/Tools/Tool/Install/MemTrace.Packages.targets" />
             </Project>

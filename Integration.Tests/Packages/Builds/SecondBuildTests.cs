@@ -30,6 +30,7 @@ public sealed class SecondBuildTests(Consumers consumers)
     [InlineData("EnableDefaultMemTraceAnnotationFiles", "false", "true", "(from 'IStore.Peek')")]
     [InlineData("TreatWarningsAsErrors", "false", "true", "error MT1001")]
     [InlineData("NoWarn", "MT1001", "MT1002", "warning MT1001")]
+    [InlineData("WarningLevel", "0", "1", "warning MT1001")]
     [InlineData("RunAnalyzers", "false", "true", "warning MT1001")]
     public async Task Property_Changed_Applies(string property, string first, string second, string finding)
     {
@@ -64,6 +65,20 @@ public sealed class SecondBuildTests(Consumers consumers)
         File.Move(Path.Combine(consumers.Folder(project), before), Path.Combine(consumers.Folder(project), after));
 
         Assert.Contains(finding, (await BuildAsync(project, "--no-restore")).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task RuleSet_Dropped_NoLongerApplies()
+    {
+        const string Rules = """
+            <RuleSet Name="Off" ToolsVersion="17.0">
+              <Rules AnalyzerId="MemTrace" RuleNamespace="MemTrace"><Rule Id="MT1001" Action="None" /></Rules>
+            </RuleSet>
+            """;
+        string project = Create("RuleSet", "Off.ruleset", Rules);
+        Assert.Empty(BuildMessage.Parse(await BuildAsync(project, "-p:CodeAnalysisRuleSet=Off.ruleset")));
+
+        Assert.Contains("warning MT1001", (await BuildAsync(project, "--no-restore")).Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -69,7 +69,7 @@ public sealed class UncheckedGateTests(InstalledTool tool)
         string[] build = ["build", "Image/App", "-tl:off"];
         Assert.DoesNotContain("MT4004", await tool.DotNetAsync(0, [.. build, "--no-restore"]));
         Assert.Contains(
-            "error MT4004: Project 'App' is not checked, because MemTrace was not restored.",
+            "error MT4004: Project 'App' is not checked, because MemTrace's build files were not restored.",
             await tool.DotNetAsync(1, [.. build, "--no-restore", Enforce])
         );
 

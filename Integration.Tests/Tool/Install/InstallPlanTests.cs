@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using MemTrace.Analyzers.Tests.Contracts;
 using MemTrace.Analyzers.Tests.Support;
@@ -18,6 +19,10 @@ public sealed class InstallPlanTests : IDisposable
           <packageSourceMapping><packageSource key="company"><package pattern="*" /></packageSource></packageSourceMapping>
         </configuration>
         """;
+
+    private static readonly string s_released = File.ReadAllText(
+        Path.Combine(Repository.Folder, "Integration.Tests/Tool/Install/Release300.targets")
+    );
 
     private readonly UserFolder _folder = new();
 
@@ -107,10 +112,7 @@ public sealed class InstallPlanTests : IDisposable
             """<ItemGroup><PackageReference Include="Other" Condition="$([MSBuild]::VersionLessThan('$(TargetFrameworkVersion)', '8.0'))" /></ItemGroup>""";
         await InstallAsync();
         var fresh = Read(Packages);
-        var released = File.ReadAllText(
-            Path.Combine(Repository.Folder, "Integration.Tests/Tool/Install/Release300.targets")
-        );
-        _folder.Write(Packages, released.Replace("<Project>", "<Project>" + Edit).ReplaceLineEndings(newLine));
+        _folder.Write(Packages, s_released.Replace("<Project>", "<Project>" + Edit).ReplaceLineEndings(newLine));
 
         await InstallAsync();
 
@@ -126,6 +128,20 @@ public sealed class InstallPlanTests : IDisposable
             project.DescendantNodes().OfType<XComment>().Remove();
             return project.ToString();
         }
+    }
+
+    [Fact]
+    public async Task FileWithoutTheAnalyzersPackage_LeavesNoOlderFrameworkUnchecked()
+    {
+        const string Packages = $"Shop/{BuildFiles.PackagesFile}";
+        _folder.Write(
+            Packages,
+            Regex.Replace(s_released, """<PackageReference Include="MemTrace.Analyzers"[^>]*>""", "")
+        );
+
+        await InstallAsync();
+
+        Assert.Contains("VersionGreaterThanOrEquals('$(TargetFrameworkVersion)', '8.0')", Read(Packages));
     }
 
     [Theory]

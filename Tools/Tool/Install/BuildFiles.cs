@@ -29,7 +29,10 @@ internal sealed partial class BuildFiles(InstallLayout layout)
                 ),
             ToolPackages.Version
         );
-        file.Replace(OldestFrameworkOfRuntime(), $"{RuntimePackage.OldestFramework}");
+
+        // In a file without the analyzers' own package, an older framework would get no package, and its gate would pass.
+        if (file.Elements("PackageReference").Any(one => (string?)one.Attribute("Include") == ToolPackages.Analyzers))
+            file.Replace(OldestFrameworkOfRuntime(), $"{RuntimePackage.OldestFramework}");
 
         var targets = file.Elements("Target").Select(NameOf).ToList();
         foreach (var target in XElement.Parse(Template()).Elements("Target").ExceptBy(targets, NameOf))

@@ -72,7 +72,15 @@ internal static class InstallAdvice
     public static string FailedRestore(IEnumerable<ProjectProblem> problems, string folder, bool hasSource)
     {
         var errors = problems.SelectMany(problem => Words.DetailsOf(problem, folder)).Distinct();
-        string[] hint = hasSource ? [] : ["If no package source of the solution has MemTrace, add --source FOLDER."];
+        var isIncompatible = errors.Any(error => error.Contains("NU1202: Package MemTrace", StringComparison.Ordinal));
+        string[] hint =
+            isIncompatible
+                ?
+                [
+                    $"Before .NET {RuntimePackage.OldestFramework}, a project can reference only {ToolPackages.Analyzers}.",
+                ]
+            : hasSource ? []
+            : ["If no package source of the solution has MemTrace, add --source FOLDER."];
         return string.Join(
             '\n',
             [
