@@ -6,6 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace MemTrace.Hosting.Tests;
 
+[LongTest]
 public sealed class EndpointTests : HostTest
 {
     [Fact]

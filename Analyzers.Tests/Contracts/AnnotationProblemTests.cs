@@ -8,6 +8,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>Which rule reports a line that has no effect, and what it says.</summary>
+[LongTest]
 public sealed class AnnotationProblemTests
 {
     private const string SharedFile = "/src/MemTrace.Annotations.txt";

@@ -6,6 +6,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>Which types are copies, and which have a release half.</summary>
+[LongTest]
 public sealed class CopyTypeTests
 {
     private const string Types =

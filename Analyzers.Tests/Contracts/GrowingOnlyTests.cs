@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>A single field is a holder only for a lender without <c>GrowingOnly</c>.</summary>
+[LongTest]
 public sealed class GrowingOnlyTests
 {
     [Theory]

@@ -7,6 +7,7 @@ using Portion = MemTrace.Analyzers.Contracts.MemoryPortion;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>What the table says of a member, by every form in which an attribute can be written.</summary>
+[LongTest]
 public sealed class MemberContractTests
 {
     private static MemberContract Contract(string source, string member, string type = "C")

@@ -5,6 +5,7 @@ using Xunit;
 namespace MemTrace.Analyzers.Tests.Contracts;
 
 /// <summary>Which bodies are worth an analysis, told by the names in them.</summary>
+[LongTest]
 public sealed class NameGateTests
 {
     private const string Vocabulary =

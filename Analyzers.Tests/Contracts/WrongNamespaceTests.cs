@@ -1,5 +1,6 @@
 namespace MemTrace.Analyzers.Tests.Contracts;
 
+[LongTest]
 public sealed class WrongNamespaceTests
 {
     [Theory]

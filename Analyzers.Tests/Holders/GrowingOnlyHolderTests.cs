@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Tests.Support;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
+[LongTest]
 public sealed class GrowingOnlyHolderTests
 {
     [Theory]

@@ -3,6 +3,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>No holder, suppression or warning hides another holder.</summary>
+[LongTest]
 public sealed class HiddenHolderTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using static MemTrace.Analyzers.Tests.Holders.HolderRun;
 
 namespace MemTrace.Analyzers.Tests.Holders;
 
+[LongTest]
 public sealed class HolderFindingTests
 {
     [Fact]

@@ -8,6 +8,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>One flow of a lender passes through too many calls. Another goes on behind a field, through a library member without a model.</summary>
+[LongTest]
 public sealed class PossibleFlowsBehindLimitTests
 {
     private static readonly string s_source = $$"""

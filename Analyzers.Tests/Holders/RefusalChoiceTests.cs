@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>Where the result of a count chooses what is stored, only the alternative for a refusal is uncounted.</summary>
+[LongTest]
 public sealed class RefusalChoiceTests
 {
     private static readonly string[] s_choices =

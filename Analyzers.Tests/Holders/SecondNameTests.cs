@@ -4,6 +4,7 @@ using MemTrace.Analyzers.Tests.Support;
 namespace MemTrace.Analyzers.Tests.Holders;
 
 /// <summary>A helper is given the collection of its owner. Both fields are one holder.</summary>
+[LongTest]
 public sealed partial class SecondNameTests
 {
     private const string Accepted = """[SuppressMessage("MemTrace.Reporting", "MT1010")]""";

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 namespace MemTrace.Analyzers.Tests.Proof;
 
 /// <summary>Runs the correct programs of the holder analysis through all rules, as a user's build does.</summary>
+[LongTest]
 public sealed class CorrectHolderProgramTests
 {
     /// <summary>These have no uncounted holder, but a fault of another kind.</summary>

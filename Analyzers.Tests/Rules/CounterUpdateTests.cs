@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Tests.Holders;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
+[LongTest]
 public sealed class CounterUpdateTests
 {
     private const string Rows = """

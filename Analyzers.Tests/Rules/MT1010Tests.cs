@@ -43,7 +43,7 @@ public sealed class MT1010Tests
     [MemberData(nameof(Cases))]
     public Task Fix_OfEachCase_GivesTheExpectedText(FixCase item) => FixCases.VerifyAsync(item);
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Runs))]
     public async Task FixedCode_CountsWhatItHolds_AndZeroWhenItIsEmpty(FixCase named)
     {
@@ -69,7 +69,7 @@ public sealed class MT1010Tests
         Assert.Equal(faulty.Results, corrected.Results);
     }
 
-    [Theory]
+    [Theory, LongTest]
     [MemberData(nameof(Watched))]
     public async Task FieldWithoutAnExactCount_IsWatched_AndBehavesAsBefore(FixCase named)
     {
@@ -123,7 +123,7 @@ public sealed class MT1010Tests
         Assert.False(await workspace.FormatAsync("MT1010", one => one.Location == finding.Location));
     }
 
-    [Fact]
+    [Fact, LongTest]
     public async Task TraceThatOutlivesTheObject_GetsAGauge_AndAdditionsOnlyInTheEditor()
     {
         FixWorkspace workspace = await QueueWithAsync("");
@@ -206,7 +206,7 @@ public sealed class MT1010Tests
         );
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("MT1010", "First = cache.Get(key).Data")]
     [InlineData("MT1010", "Property = cache.Get(key).Data")]
     [InlineData("MT1010", "Positional.Add(cache.Get(key).Data)")]
@@ -249,7 +249,7 @@ public sealed class MT1010Tests
         static bool IsOther(Diagnostic one) => one.Properties.GetValueOrDefault("holder") == "F:C.Other";
     }
 
-    [Theory]
+    [Theory, LongTest]
     [InlineData("public", "init", Acceptance.Key)]
     [InlineData("private", "set", FieldFix.Key)]
     public async Task ActionThatNeedsAPerson_IsOfferedOnlyInTheEditor(string access, string setter, string key)

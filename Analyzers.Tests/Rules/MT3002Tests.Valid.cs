@@ -3,6 +3,7 @@ using Xunit;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
+[LongTest]
 public sealed partial class MT3002Tests
 {
     [Fact]

@@ -6,6 +6,7 @@ using MemTrace.Analyzers.Rules.Undecided;
 
 namespace MemTrace.Analyzers.Tests.Rules;
 
+[LongTest]
 public sealed class PoolTests
 {
     [Fact]

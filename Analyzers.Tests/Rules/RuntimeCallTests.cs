@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace MemTrace.Analyzers.Tests.Rules;
 
 /// <summary>A message about a copy from the runtime's <c>EntryCache</c> names the call that repairs it.</summary>
+[LongTest]
 public sealed class RuntimeCallTests
 {
     private const string Copy = "using var batch = cache.CopyRange(1, 9);";

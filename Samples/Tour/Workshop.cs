@@ -18,7 +18,7 @@ internal sealed class Workshop(IAnsiConsole console, CancellationToken cancellat
 
     private static readonly Dictionary<string, string> s_environment = new()
     {
-        // The compiler that has built the tour is still running.
+        // The builds share the compiler that has built the tour.
         ["UseSharedCompilation"] = "true",
         // Each command is over before optimizing its code pays.
         ["DOTNET_TC_CallCounting"] = "0",

@@ -2,6 +2,7 @@ using MemTrace.Analyzers.Tests.Contracts;
 
 namespace MemTrace.Analyzers.Tests.Holders.Forms;
 
+[LongTest]
 public sealed class ExtensionBlockTests
 {
     private const string Types = """

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Tests.Holders.Forms;
 
+[LongTest]
 public sealed class LibraryKindTests
 {
     private const string Usings = "using System.Data; using System.Numerics; using System.Runtime.InteropServices;";
