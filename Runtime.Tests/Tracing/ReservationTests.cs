@@ -37,6 +37,44 @@ public sealed class ReservationTests
     }
 
     [Fact]
+    public async Task ForceReserve_ExceedsTheLimitAndPassesWaiters_WhoAreServedAfterItsRelease()
+    {
+        MemoryReservation first = _root.Child("a").ForceReserve(150);
+        Task<MemoryReservation> waiting = _root.ReserveAsync(60, Token).AsTask();
+        MemoryReservation second = _root.Child("a").ForceReserve(50);
+        Assert.Equal((200, 200), (_root.LimitedBytes, _root.GetStatistics().ReservedBytes));
+
+        first.Dispose();
+        Assert.False(waiting.IsCompleted);
+        second.Dispose();
+
+        Assert.True(waiting.IsCompletedSuccessfully);
+        Assert.Equal((60, 60), ((await waiting).Bytes, _root.TotalBytes));
+    }
+
+    [Fact]
+    public void ForceReserve_IsAHolderWithItsPlace()
+    {
+        using MemoryReservation reservation = _root.ForceReserve(7);
+
+        MemoryHolder holder = Assert.Single(_root.FindHolders());
+
+        Assert.Equal((MemoryHolderKind.Reservation, 7), (holder.Kind, holder.Bytes));
+        Assert.EndsWith("ReservationTests.cs", holder.FilePath, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ForceReserve_RejectsSizesThatCannotBeCounted_AndChangesNothing()
+    {
+        using MemoryReservation reservation = _root.ForceReserve(1);
+
+        Assert.Throws<ArgumentOutOfRangeException>(() => _root.ForceReserve(-1));
+        Assert.Throws<OverflowException>(() => _root.ForceReserve(long.MaxValue));
+
+        Assert.Equal(1, _root.TotalBytes);
+    }
+
+    [Fact]
     public void Subtract_CannotTakeReservedBytes()
     {
         using MemoryReservation reservation = Reserve(_root, 50);

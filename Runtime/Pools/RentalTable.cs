@@ -41,7 +41,7 @@ internal sealed class RentalTable
                 _byBuffer.Remove(buffer);
                 rental.Track(buffer);
                 _byBuffer.Add(rental);
-                _holdings.Rent(rental.Holding, bytes);
+                _holdings.Force(rental.Holding, bytes);
             }
             catch
             {

@@ -89,11 +89,18 @@ internal sealed class NodeHoldings(MemoryTrace node)
         return fits;
     }
 
-    /// <summary>Charges a buffer. It is never refused, because its memory already exists.</summary>
+    /// <summary>Starts a rental or a reservation that no limit refuses, because its memory already exists.</summary>
     /// <exception cref="InvalidOperationException">The node has been removed.</exception>
-    public void Rent(ByteHolding holding, long bytes)
+    /// <exception cref="OverflowException">The sum would exceed the largest number.</exception>
+    public void Force(ByteHolding holding, long bytes)
     {
         EnterUnlessRemoved();
+        if (bytes > long.MaxValue - TotalOf(holding))
+        {
+            Gate.Exit();
+            throw new OverflowException($"{bytes} more bytes at '{node.Name}' exceed what can be counted.");
+        }
+
         AddToQuotas(holding, bytes);
         Hold(holding, bytes);
         Gate.Exit();
@@ -274,9 +281,12 @@ internal sealed class NodeHoldings(MemoryTrace node)
         SetBytes(holding, bytes);
     }
 
+    private ref long TotalOf(ByteHolding holding) =>
+        ref holding.Kind == MemoryHolderKind.Reservation ? ref _reservedBytes : ref _rentedBytes;
+
     private void SetBytes(ByteHolding holding, long bytes)
     {
-        ref long total = ref holding.Kind == MemoryHolderKind.Reservation ? ref _reservedBytes : ref _rentedBytes;
+        ref long total = ref TotalOf(holding);
         Volatile.Write(ref total, total + (bytes - holding.Bytes));
         holding.Bytes = bytes;
         node.NoteOwnPeak();
