@@ -100,7 +100,9 @@ public sealed class CachedEntries : IReadOnlyList<LogEntry>, IDisposable
     [ReleasesMemory]
     public void Dispose()
     {
-        if (!Ledger.TryRelease(this)) Ledger.Node.CountSecondDispose();
+        if (Ledger.TryRelease(this)) return;
+        Ledger.Node.CountSecondDispose();
+        RunScope.CountsAt(Ledger.Node)?.NoteInvalidRelease(CountChange.Of(Ledger.Node, "has a copy that was disposed twice."));
     }
 
     /// <summary>Enumerates the entries. Prefer <see cref="Span"/> where it can be used: it costs nothing.</summary>

@@ -33,7 +33,7 @@ internal sealed class RentalTable
                 RentalSweeper.Add(_sweeperPlace);
 
             Rental rental = _spare.TryPop(out Rental? spare) ? spare : new Rental(_isExempt);
-            (rental.Holding.Origin, rental.Position) = (origin, _rentals.Count);
+            (rental.Holding.Origin, rental.Position) = (origin.TakenAt(_holdings.Node), _rentals.Count);
             _rentals.Add(rental);
             try
             {

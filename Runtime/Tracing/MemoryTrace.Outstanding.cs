@@ -25,16 +25,7 @@ public sealed partial class MemoryTrace
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(minimumAge, TimeSpan.Zero);
         var table = new HolderTable();
-        ReadCopies(minimumAge, table.Add);
-        var reader = new HoldingReader(minimumAge, table.Add);
-        CollectedBuffers collected = EnsureTree().CollectedBuffers;
-        lock (collected.Lock)
-        {
-            foreach (NodeHoldings holdings in CollectHoldings([]))
-                holdings.ReadHeld(reader);
-            collected.Read(this, minimumAge, table.Add);
-        }
-
+        ReadHoldings(minimumAge, table.Add);
         return table.LargestFirst();
     }
 
@@ -87,6 +78,31 @@ public sealed partial class MemoryTrace
 
     /// <summary>Whether the node is this one or below it, or was before it was removed.</summary>
     internal bool Contains(MemoryTrace node) => node == this || (node.Parent is { } parent && Contains(parent));
+
+    /// <summary>The holders whose <see cref="CopyOrigin.Run"/> is this one.</summary>
+    internal MemoryHolder[] FindHoldersOfRun(int run)
+    {
+        var table = new HolderTable();
+        ReadHoldings(TimeSpan.Zero, record =>
+        {
+            if (record.Origin.Run == run)
+                table.Add(record);
+        });
+        return table.LargestFirst();
+    }
+
+    private void ReadHoldings(TimeSpan minimumAge, Action<HoldingRecord> visit)
+    {
+        ReadCopies(minimumAge, visit);
+        var reader = new HoldingReader(minimumAge, visit);
+        CollectedBuffers collected = EnsureTree().CollectedBuffers;
+        lock (collected.Lock)
+        {
+            foreach (NodeHoldings holdings in CollectHoldings([]))
+                holdings.ReadHeld(reader);
+            collected.Read(this, minimumAge, visit);
+        }
+    }
 
     // All copies of the caches here or below, and the copies of other caches that are reported here or below.
     private void ReadCopies(TimeSpan minimumAge, Action<HoldingRecord> visit)

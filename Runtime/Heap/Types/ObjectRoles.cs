@@ -46,6 +46,7 @@ internal static class ObjectRoles
         new(typeof(PartCharges), ObjectRole.Stop, EndsWatch: true),
         new(typeof(RentalTable), ObjectRole.Stop, EndsWatch: true),
         new(typeof(GrowthMeasurement), ObjectRole.Stop, EndsWatch: true),
+        new(typeof(FaultInjector), ObjectRole.Stop, EndsWatch: true),
         // These lead far beyond one field. The analyzer's WalkStops knows those that can hide payload from a watch.
         new(typeof(Task), ObjectRole.Plain, EndsWatch: true) { EndsEntry = false },
         new(typeof(Delegate), ObjectRole.Delegate, EndsWatch: true) { EndsEntry = false },

@@ -8,7 +8,7 @@ internal sealed class HolderTable
 
     public void Add(HoldingRecord record)
     {
-        var key = (record.Kind, record.Node, record.Origin);
+        var key = (record.Kind, record.Node, record.Origin with { Run = 0 });
         if (!_holders.TryGetValue(key, out MemoryHolder? holder))
             _holders.Add(key, holder = new MemoryHolder(record));
         holder.Include(record, TimeSpan.FromMilliseconds(Math.Max(0, _now - record.TakenAt)));

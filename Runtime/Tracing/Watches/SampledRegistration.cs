@@ -73,16 +73,8 @@ internal sealed class SampledRegistration<TValue> : IRegistration, IDisposable
     public string? Read(out object? owner, out TValue? value)
     {
         (owner, OwnerFunction<TValue>? function) = Resolve();
-        try
-        {
-            value = owner is null ? default : function!.Invoke(owner);
-            return null;
-        }
-        catch (Exception exception)
-        {
-            value = default;
-            return $"The function has thrown {exception.GetType().Name}.";
-        }
+        value = default;
+        return owner is null ? null : function!.TryInvoke(owner, out value);
     }
 
     /// <summary>Charges a sample, unless a reading that began later has already done so.</summary>
