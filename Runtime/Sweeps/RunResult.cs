@@ -12,7 +12,9 @@ internal sealed record RunResult(InjectedFault? Injected, CountChange[] Changes)
     public RunResult Without(string[] nodes) =>
         this with
         {
-            Changes = Array.FindAll(Changes, change => change.IsInvalidRelease || !Array.Exists(nodes, change.IsAtOrBelow)),
+            Changes = Array.FindAll(Changes, change =>
+                change.IsInvalidRelease || !Array.Exists(nodes, change.IsAtOrBelow)
+            ),
         };
 
     /// <summary>The lines of its failure.</summary>
@@ -37,6 +39,9 @@ internal sealed record RunResult(InjectedFault? Injected, CountChange[] Changes)
     private string NamePossibleCaches() =>
         string.Join(
             ", ",
-            Changes.Where(change => change.MayBeACache).Select(change => $"\"{change.Path.Split('/', 2)[^1]}\"").Distinct()
+            Changes
+                .Where(change => change.MayBeACache)
+                .Select(change => $"\"{change.Path.Split('/', 2)[^1]}\"")
+                .Distinct()
         );
 }

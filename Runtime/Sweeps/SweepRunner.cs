@@ -40,8 +40,7 @@ internal sealed class SweepRunner(Func<FaultRun, Task> work, SweepTimes times, C
                 return new(injector.Injected, Changes: []) { Hangs = true };
 
             CountChange[] changes = await SettleAsync(scope.Counts, injector).ConfigureAwait(false);
-            await running
-                .ConfigureAwait(injector.Injected is null ? default : ConfigureAwaitOptions.SuppressThrowing);
+            await running.ConfigureAwait(injector.Injected is null ? default : ConfigureAwaitOptions.SuppressThrowing);
             if (injector.Fault is null && scope.Counts.IsEmpty)
             {
                 throw new InvalidOperationException(
@@ -59,13 +58,18 @@ internal sealed class SweepRunner(Func<FaultRun, Task> work, SweepTimes times, C
 
     private async Task<bool> TryEndAsync(Task running, FaultInjector injector)
     {
-        await WaitAsync(() => running.IsCompleted || injector.Injected is not null, times.Work, running).ConfigureAwait(false);
+        await WaitAsync(() => running.IsCompleted || injector.Injected is not null, times.Work, running)
+            .ConfigureAwait(false);
         bool hasMetFault = injector.Injected is not null;
-        if (await WaitAsync(() => running.IsCompleted, hasMetFault ? times.AfterFault : default, running).ConfigureAwait(false))
+        if (
+            await WaitAsync(() => running.IsCompleted, hasMetFault ? times.AfterFault : default, running)
+                .ConfigureAwait(false)
+        )
             return true;
 
         await injector.CancelAsync().ConfigureAwait(false);
-        return hasMetFault && await WaitAsync(() => running.IsCompleted, times.AfterCancellation, running).ConfigureAwait(false);
+        return hasMetFault
+            && await WaitAsync(() => running.IsCompleted, times.AfterCancellation, running).ConfigureAwait(false);
     }
 
     private async Task<CountChange[]> SettleAsync(RunCounts counts, FaultInjector injector)

@@ -16,7 +16,10 @@ internal sealed record CountChange(string Path, string Text)
     /// <summary>The change of a number, from <c>Add</c> or in a gauge.</summary>
     public static CountChange OfBytes(MemoryTrace node, long bytes) =>
         bytes > 0
-            ? Of(node, $"keeps {MismatchMessage.Format(bytes)} bytes.") with { MayBeACache = true }
+            ? Of(node, $"keeps {MismatchMessage.Format(bytes)} bytes.") with
+            {
+                MayBeACache = true,
+            }
             : Of(node, $"released {MismatchMessage.Format(-bytes)} bytes too many.");
 
     public static CountChange Of(MemoryHolder holder) => new(holder.Node.Path, $"{holder}.") { Holder = holder };

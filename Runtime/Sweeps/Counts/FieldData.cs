@@ -23,7 +23,9 @@ internal sealed class FieldData(HeapWalker walk, object owner) : IReferenceVisit
         long bytes = data.Measure(value);
         (object Value, int Times)[] repeated =
         [
-            .. data._repeated.CountBy(one => one, ReferenceEqualityComparer.Instance).Select(one => (one.Key!, one.Value)),
+            .. data
+                ._repeated.CountBy(one => one, ReferenceEqualityComparer.Instance)
+                .Select(one => (one.Key!, one.Value)),
         ];
         return bytes + repeated.Sum(one => one.Times * data.Measure(one.Value));
     }
@@ -42,7 +44,9 @@ internal sealed class FieldData(HeapWalker walk, object owner) : IReferenceVisit
     }
 
     private bool IsData(object value, TypeFacts type) =>
-        type.IsLeaf && value is Array or string ? type.Type != _parent?.IndexArray : !type.IsArray && Assemblies.IsOwn(type.Type);
+        type.IsLeaf && value is Array or string
+            ? type.Type != _parent?.IndexArray
+            : !type.IsArray && Assemblies.IsOwn(type.Type);
 
     private long Measure(object start)
     {

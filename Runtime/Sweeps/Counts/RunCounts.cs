@@ -69,7 +69,11 @@ internal sealed class RunCounts
         MemoryTrace[] trees;
         RunGauge[] gauges;
         lock (_lock)
-            (ofNumbers, trees, gauges) = ([.. _invalidReleases.Distinct(), .. FindAdded()], [.. _treesWithHoldings], [.. _gauges]);
+            (ofNumbers, trees, gauges) = (
+                [.. _invalidReleases.Distinct(), .. FindAdded()],
+                [.. _treesWithHoldings],
+                [.. _gauges]
+            );
 
         return
         [

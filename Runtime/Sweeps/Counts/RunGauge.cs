@@ -23,11 +23,16 @@ internal sealed class RunGauge
     {
         // A disposed owner may refuse to answer. Its gauge then counts nothing, if it has ended.
         if (!TryRead(out long bytes))
-            return _registration.ReadOwner() is null ? null : CountChange.Of(Node, "has a gauge whose function throws.");
+            return _registration.ReadOwner() is null
+                ? null
+                : CountChange.Of(Node, "has a gauge whose function throws.");
         if (bytes == _start || bytes == 0 || (bytes > 0 && bytes <= FieldData.BytesOf(_owner, Node)))
             return null;
 
-        return CountChange.OfBytes(Node, bytes - _start) with { IsInvalidRelease = bytes < 0 };
+        return CountChange.OfBytes(Node, bytes - _start) with
+        {
+            IsInvalidRelease = bytes < 0,
+        };
     }
 
     private bool TryRead(out long bytes) => _function.TryInvoke(_owner, out bytes) is null;

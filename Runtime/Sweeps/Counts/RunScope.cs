@@ -44,7 +44,8 @@ internal sealed class RunScope : IDisposable
     }
 
     private static RunCounts? FindCounts(MemoryTrace root) =>
-        (Owners.OfTree.TryGetValue(root, out RunScope? creator) ? creator._counts : null) ?? Owners.OfFlow.Value?._counts;
+        (Owners.OfTree.TryGetValue(root, out RunScope? creator) ? creator._counts : null)
+        ?? Owners.OfFlow.Value?._counts;
 
     // A static field's trace is that of all tests, whichever has used it first.
     private static bool IsInStaticConstructor() =>
@@ -56,9 +57,8 @@ internal sealed class RunScope : IDisposable
         if (server.Name != "Microsoft.AspNetCore" || Owners.OfFlow.Value != this)
             return;
 
-        server.Subscribe(
-            new Observer<KeyValuePair<string, object?>>(_ => Owners.OfFlow.Value = this),
-            static name => name == "Microsoft.AspNetCore.Hosting.BeginRequest"
+        server.Subscribe(new Observer<KeyValuePair<string, object?>>(_ => Owners.OfFlow.Value = this), static name =>
+            name == "Microsoft.AspNetCore.Hosting.BeginRequest"
         );
     }
 

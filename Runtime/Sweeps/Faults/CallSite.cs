@@ -16,13 +16,18 @@ internal sealed record CallSite(string Caller, (MethodBase? Method, int Offset) 
         [
             .. from frame in new StackTrace(fNeedFileInfo: true).GetFrames()
             let method = frame.GetMethod()
-            where method?.DeclaringType is { Assembly: { IsDynamic: false } assembly } && assembly != typeof(CallSite).Assembly
+            where
+                method?.DeclaringType is { Assembly: { IsDynamic: false } assembly }
+                && assembly != typeof(CallSite).Assembly
             select (frame, method, method.DeclaringType!),
         ];
         if (callers is not [var direct, ..])
             return new("an unknown place", default);
 
-        (StackFrame own, MethodBase member, Type type) = callers.FirstOrDefault(one => Assemblies.IsOwn(one.Type), direct);
+        (StackFrame own, MethodBase member, Type type) = callers.FirstOrDefault(
+            one => Assemblies.IsOwn(one.Type),
+            direct
+        );
         bool isStateMachine = HolderNames.IsGenerated(type) && member.Name == "MoveNext";
         string name = HolderNames.OfMethod(type, isStateMachine ? type.Name : member.Name);
         string line = own.GetFileName() is { } file ? $" ({Path.GetFileName(file)}:{own.GetFileLineNumber()})" : "";

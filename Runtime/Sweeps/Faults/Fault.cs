@@ -11,7 +11,10 @@ internal sealed record Fault(string Method, int Number, FaultKind Kind)
     /// <summary>Reads the result of <see cref="ToString"/>.</summary>
     public static Fault Parse(string only)
     {
-        if (only.Split(' ', 3) is [var method, ['#', .. var digits], _] && int.TryParse(digits, CultureInfo.InvariantCulture, out int number))
+        if (
+            only.Split(' ', 3) is [var method, ['#', .. var digits], _]
+            && int.TryParse(digits, CultureInfo.InvariantCulture, out int number)
+        )
         {
             IEnumerable<Fault> faults = Enum.GetValues<FaultKind>().Select(kind => new Fault(method, number, kind));
             if (faults.FirstOrDefault(fault => fault.ToString() == only) is { } named)

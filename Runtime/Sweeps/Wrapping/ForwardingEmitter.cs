@@ -107,7 +107,10 @@ internal sealed class ForwardingEmitter(MethodBuilder body, MethodInfo method, F
         _il.Emit(OpCodes.Ldarg_0);
         _il.Emit(OpCodes.Ldfld, outside);
         Array.ForEach(_parameters, EmitArgument);
-        _il.Emit(OpCodes.Callvirt, method.IsGenericMethod ? method.MakeGenericMethod(body.GetGenericArguments()) : method);
+        _il.Emit(
+            OpCodes.Callvirt,
+            method.IsGenericMethod ? method.MakeGenericMethod(body.GetGenericArguments()) : method
+        );
     }
 
     private void EmitArgument(ParameterInfo parameter)

@@ -39,7 +39,8 @@ internal sealed class WrappedCall(Wrapper wrapper, FaultKind? fault, Cancellatio
 
     public Task<T> EndTaskOf<T>(Task<T> task) => IsUnchanged<T>() ? task : FinishAsync(task);
 
-    public ValueTask<T> EndValueTaskOf<T>(ValueTask<T> task) => IsUnchanged<T>() ? task : new(FinishAsync(task.AsTask()));
+    public ValueTask<T> EndValueTaskOf<T>(ValueTask<T> task) =>
+        IsUnchanged<T>() ? task : new(FinishAsync(task.AsTask()));
 
     private bool IsUnchanged<T>() => fault is null && !Wrapper.IsWrappedAsResult(typeof(T));
 
@@ -54,7 +55,9 @@ internal sealed class WrappedCall(Wrapper wrapper, FaultKind? fault, Cancellatio
         wrapper.Injector.AddWaitingCalls(1);
         try
         {
-            await (ReachesOutside ? task : Task.Delay(s_waitBeforeFailure, CancellationToken.None)).ConfigureAwait(false);
+            await (ReachesOutside ? task : Task.Delay(s_waitBeforeFailure, CancellationToken.None)).ConfigureAwait(
+                false
+            );
             await CancelIfDueAsync().ConfigureAwait(false);
             if (!ReachesOutside)
                 throw CreateException();

@@ -43,13 +43,23 @@ internal static class WrapperEmitter
         FieldInfo wrapper = standIn.DefineField(WrapperField, typeof(Wrapper), FieldAttributes.Public);
 
         // The first is never called, but the base class may have no default one. Only the wrapped object may finalize its state.
-        standIn.DefineConstructor(MethodAttributes.Private, CallingConventions.Standard, []).GetILGenerator().Emit(OpCodes.Ret);
+        standIn
+            .DefineConstructor(MethodAttributes.Private, CallingConventions.Standard, [])
+            .GetILGenerator()
+            .Emit(OpCodes.Ret);
         if (standIn.BaseType != typeof(object))
-            standIn.DefineMethod("Finalize", MethodAttributes.Family | MethodAttributes.Virtual).GetILGenerator().Emit(OpCodes.Ret);
+            standIn
+                .DefineMethod("Finalize", MethodAttributes.Family | MethodAttributes.Virtual)
+                .GetILGenerator()
+                .Emit(OpCodes.Ret);
 
         foreach (MethodInfo method in methods)
         {
-            MethodBuilder body = Declare(standIn, isDelegate ? method.Name : $"{method.DeclaringType}.{method.Name}", method);
+            MethodBuilder body = Declare(
+                standIn,
+                isDelegate ? method.Name : $"{method.DeclaringType}.{method.Name}",
+                method
+            );
             if (!isDelegate)
                 standIn.DefineMethodOverride(body, method);
             new ForwardingEmitter(body, method, outside, wrapper).Emit($"{HolderNames.OfClass(type)}.{method.Name}");
@@ -88,7 +98,9 @@ internal static class WrapperEmitter
             MethodAttributes.Public | MethodAttributes.Virtual | MethodAttributes.NewSlot
         );
         Type[] generics = method.GetGenericArguments();
-        GenericTypeParameterBuilder[] copies = generics is [] ? [] : body.DefineGenericParameters([.. generics.Select(one => one.Name)]);
+        GenericTypeParameterBuilder[] copies = generics is []
+            ? []
+            : body.DefineGenericParameters([.. generics.Select(one => one.Name)]);
         foreach ((GenericTypeParameterBuilder copy, Type original) in copies.Zip(generics))
         {
             copy.SetGenericParameterAttributes(original.GenericParameterAttributes);
@@ -109,7 +121,8 @@ internal static class WrapperEmitter
         // A constraint can name a type parameter of the wrapped type, which the stand-in does not have.
         Type Close(Type type) =>
             type.IsGenericTypeParameter ? method.DeclaringType!.GenericTypeArguments[type.GenericParameterPosition]
-            : type.IsGenericType ? type.GetGenericTypeDefinition().MakeGenericType([.. type.GetGenericArguments().Select(Close)])
+            : type.IsGenericType
+                ? type.GetGenericTypeDefinition().MakeGenericType([.. type.GetGenericArguments().Select(Close)])
             : type;
     }
 }
