@@ -38,6 +38,60 @@ public sealed class BudgetTests : WatchTest
     }
 
     [Fact]
+    public void SeededLeaksInOneRunOfAHundredOrMoreOften_AreFound()
+    {
+        Assert.All(Enumerable.Range(0, LongTests.Scale(200)), seed =>
+        {
+            var random = new Random(seed);
+            (var broker, int period, int runs) = (new Broker(), 100 - seed % 4 * random.Next(25), random.Next(100));
+            int bytes = 200 << random.Next(8);
+
+            MemoryGrowth growth = new ManualTimers()
+                .NewRoot()
+                .RepeatWhileGrowing(
+                    () =>
+                    {
+                        if (++runs % period == 0)
+                            broker.Poison(new byte[bytes]);
+                    },
+                    broker
+                );
+
+            Assert.Equal("Broker.Poisoned", Assert.Single(growth.Holders).Name);
+        });
+    }
+
+    [Fact]
+    public void SingleStep_CostsOneMoreInterval()
+    {
+        int runs = 0;
+
+        MemoryGrowth growth = Root.RepeatWhileGrowing(
+            () =>
+            {
+                if (++runs == 20)
+                    _broker.Poison(Block());
+            },
+            _broker
+        );
+
+        Assert.Equal("Nothing grows in 256 runs.", growth.ToString());
+    }
+
+    [Fact]
+    public void QuickWork_HidesNoLeakThatFollowsTheClock()
+    {
+        MemoryGrowth growth = Root.RepeatWithPauses(
+            () => { },
+            _ => _broker.Poison(new byte[40]),
+            [_broker],
+            runs: null
+        );
+
+        Assert.Equal("Broker.Poisoned", Assert.Single(growth.Holders).Name);
+    }
+
+    [Fact]
     public void SteadyWork_RunsOnly128Times() =>
         Assert.Equal(
             "Nothing grows in 128 runs.",

@@ -9,7 +9,7 @@ namespace MemTrace.Tests.Growth;
 public sealed class DisturbanceTests
 {
     [Fact]
-    public void SeededTestsThatLeakWithTheTime_FailNoHealthyWork_AndHideNoLeak()
+    public void SeededLeaksOfOwnObjectsThatFollowTheClock_AreFound_AndHideNoOther()
     {
         Assert.All(Enumerable.Range(0, LongTests.Scale(600)), seed =>
         {
@@ -33,7 +33,10 @@ public sealed class DisturbanceTests
                     time
                 );
 
-            Assert.Equal(leaks ? ["Broker.Poisoned"] : [], growth.Holders.Select(row => row.Name));
+            // The shortest part of a trial has four runs.
+            string[] rows = [.. growth.Holders.Select(row => row.Name)];
+            Assert.Equal(leaks ? ["Broker.Poisoned"] : [], rows.Except(["Broker.InFlight"]));
+            Assert.True(meanGap > 4 * run || rows.Contains("Broker.InFlight"));
 
             void Pass(TimeSpan span)
             {
@@ -73,6 +76,27 @@ public sealed class DisturbanceTests
             {
                 for (time.Now += span; next <= time.Now; next += meanGap * 2 * random.NextDouble())
                     raised += 50_000;
+            }
+        });
+    }
+
+    [Fact]
+    public void SeededQueuesWhoseLengthVariesWithTheClock_AreNoGrowth()
+    {
+        Assert.All(Enumerable.Range(0, LongTests.Scale(1000)), seed =>
+        {
+            (var random, var broker) = (new Random(seed), new Broker());
+
+            MemoryGrowth growth = new ManualTimers()
+                .NewRoot()
+                .RepeatWithPauses(() => { }, _ => Refill(), [broker], runs: seed % 2 == 0 ? null : 128);
+
+            Assert.Null(growth.Failure());
+
+            void Refill()
+            {
+                broker.InFlight.Clear();
+                broker.InFlight.AddRange(Enumerable.Range(0, random.Next(20)).Select(_ => new byte[100]));
             }
         });
     }

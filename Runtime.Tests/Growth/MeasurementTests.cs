@@ -23,6 +23,36 @@ public sealed class MeasurementTests : WatchTest
     }
 
     [Fact, LongTest, OwnProcess]
+    public async Task CanceledTest_StartsNoFurtherRun_AndDelaysNoOther_EvenIfItsRunHangs()
+    {
+        using var cancellation = new CancellationTokenSource();
+        (int runs, CancellationToken token) = (0, cancellation.Token);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Root.MeasureGrowthAsync(HangAsync, token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Root.MeasureGrowthAsync(HangAsync, 16, token));
+        Assert.Throws<OperationCanceledException>(() => Root.MeasureGrowth(() => runs++, token));
+        Assert.Throws<OperationCanceledException>(() => Root.MeasureGrowth(() => runs++, 16, token));
+        Assert.Throws<OperationCanceledException>(() => Root.MeasureGrowth(() => Assert.Fail(), token));
+        Assert.Equal(1, runs);
+
+        using var second = new CancellationTokenSource();
+        Assert.Throws<OperationCanceledException>(() => Root.MeasureGrowth(CancelAndTakeTheTurn, 16, second.Token));
+
+        Task HangAsync()
+        {
+            runs++;
+            cancellation.Cancel();
+            return new TaskCompletionSource().Task;
+        }
+
+        void CancelAndTakeTheTurn()
+        {
+            second.Cancel();
+            Assert.True(GrowthTurn.TakeAsync(_ => throw new TimeoutException()).IsCompletedSuccessfully);
+        }
+    }
+
+    [Fact, LongTest, OwnProcess]
     public async Task AsynchronousRuns_DoNotOverlap_AndMoreOfThemReachALimit()
     {
         int running = 0;

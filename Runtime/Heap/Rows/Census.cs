@@ -21,6 +21,10 @@ internal sealed class Census
 
     public CensusFigures this[CensusKey key] => Figures.GetValueOrDefault(key);
 
+    /// <summary>The bytes that some objects have gained since an earlier census, with or without their spare capacity.</summary>
+    public long GainOf(CensusKey key, Census earlier) =>
+        Math.Max(this[key].Bytes - earlier[key].Bytes, this[key].UsedBytes - earlier[key].UsedBytes);
+
     public void Add(CensusKey key, CensusFigures figures) => Figures[key] = this[key] + figures;
 }
 

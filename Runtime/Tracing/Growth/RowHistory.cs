@@ -11,15 +11,23 @@ internal sealed class RowHistory
     // The rest of the heap has the noise of the whole process. This is still less than any object.
     private const double SuspectBytesPerRunInRest = 20;
 
+    // What the test's own objects gain with the clock does not rise with the length of an interval.
+    private const int MostRunsThatRaiseTheBar = 128;
+
     private readonly List<Stop> _stops = [];
+    private readonly HashSet<CensusKey> _ofOtherTests = [];
 
     /// <summary>After how many runs the censuses that are judged were taken.</summary>
     public int[] Runs => [.. Judged.Select(stop => stop.Runs)];
 
     public Census Last => _stops[^1].Census;
 
-    /// <summary>The objects that have risen in every interval, or by one for each run in the last two.</summary>
+    /// <summary>The objects that have risen in every interval, or by one for each run in the last two, or in rare steps.</summary>
     public IReadOnlySet<CensusKey> Suspects => _stops[^1].Suspects!;
+
+    /// <summary>What each suspect beyond the test's own roots has gained in the last interval, in bytes.</summary>
+    public Dictionary<CensusKey, long> SharedGains =>
+        Suspects.Where(key => key.IsShared).ToDictionary(key => key, key => Last.GainOf(key, _stops[^2].Census));
 
     private IEnumerable<Stop> Judged => _stops.TakeLast(JudgedStops);
 
@@ -41,15 +49,22 @@ internal sealed class RowHistory
                 Last.Figures[key] = again[key];
         }
 
-        _stops[^1].Suspects = [.. Last.Figures.Keys.Where(IsSuspect)];
+        FindSuspects();
     }
 
-    /// <summary>The suspects that grow steadily.</summary>
+    /// <summary>Takes these objects for those of other tests from now on.</summary>
+    public void Clear(CensusKey[] ofOtherTests)
+    {
+        _ofOtherTests.UnionWith(ofOtherTests);
+        FindSuspects();
+    }
+
+    /// <summary>The suspects that grow steadily, with the runs or perhaps with the clock.</summary>
     public TypeHistory[] FindGrowth() =>
         [
             .. Suspects
                 .Select(key => HistoryOf(key, census => census[key]))
-                .Where(type => type.Grows && !IsRoundingOfOthers(type)),
+                .Where(type => (type.Grows || type.MayFollowTheClock) && !IsRoundingOfOthers(type)),
         ];
 
     /// <summary>The bytes for each run by which the rows explain the last interval of a count.</summary>
@@ -86,8 +101,35 @@ internal sealed class RowHistory
     private bool HasSlowedDown(CensusKey key) =>
         BytesPaceOf(key, stop: ^1) < (_stops.Count > 2 ? BytesPaceOf(key, stop: ^2) / 2 : 0);
 
+    private void FindSuspects() =>
+        _stops[^1].Suspects = [.. Last.Figures.Keys.Where(IsSuspect).Concat(FindRareSteps()).Except(_ofOtherTests)];
+
+    // The first intervals are too short for a rare leak, so they count as one. Beside another test, a single step proves nothing.
+    private IEnumerable<CensusKey> FindRareSteps()
+    {
+        if (_stops.Count != JudgedStops)
+            return [];
+
+        (Census first, double least) = (_stops[0].Census, SuspectBytesPerRun * (_stops[^1].Runs - _stops[0].Runs));
+        return from key in first.Figures.Keys.Union(Last.Figures.Keys)
+            where key != CensusKey.Rest && (!key.IsShared || _ofOtherTests.Count == 0)
+            group key by key.IsShared into total
+            where total.Sum(key => Last[key].UsedBytes - first[key].UsedBytes) >= least
+            from key in total
+            where Last.GainOf(key, first) >= least
+            select key;
+    }
+
+    private bool HasRisen(CensusKey key)
+    {
+        int runs = _stops[^1].Runs - _stops[^2].Runs;
+        double pace = key == CensusKey.Rest ? SuspectBytesPerRunInRest : SuspectBytesPerRun;
+        return Last.GainOf(key, _stops[^2].Census)
+            >= pace * (key.IsShared ? runs : Math.Min(runs, MostRunsThatRaiseTheBar));
+    }
+
     private bool IsSuspect(CensusKey key) =>
-        BytesPaceOf(key, stop: ^1) >= (key == CensusKey.Rest ? SuspectBytesPerRunInRest : SuspectBytesPerRun)
+        HasRisen(key)
         && (
             _stops[^2].Suspects?.Contains(key) != false
             || (LeavesAnObjectEachRun(key, stop: ^1) && LeavesAnObjectEachRun(key, stop: ^2))

@@ -4,6 +4,7 @@ namespace MemTrace;
 /// <remarks>
 /// The last interval is run in eight parts of two lengths. After each, the test waits as long as the part took. What the work
 /// leaves behind follows the number of runs, and stands still in those pauses. What others leave does neither.
+/// But what the test's own roots keep is the work's, even if it follows the clock.
 /// </remarks>
 /// <param name="start">The runs before that interval.</param>
 /// <param name="end">The runs after it.</param>
@@ -29,6 +30,10 @@ internal sealed class Trial(int start, int end, Census first)
     public bool Confirms(TypeHistory growing)
     {
         Part[] parts = Read(growing.Key, growing.PilesUp ? figures => figures.Count : figures => figures.UsedBytes);
+        if (growing.MayFollowTheClock && GrowsInPauses(parts))
+            return true;
+        if (!growing.Grows)
+            return false;
         if (FollowsTheRuns(parts) || FillsWithTheRuns(growing))
             return true;
 
@@ -51,6 +56,12 @@ internal sealed class Trial(int start, int end, Census first)
         double meanPace = (double)parts.Sum(part => part.InWork) / (end - start);
         return meanPace > 0 && parts.Count(part => part.Pace >= meanPace / 4) >= PartsThatMustAgree;
     }
+
+    // A queue whose length only varies falls more often than the one time that a spoiled walk explains.
+    private static bool GrowsInPauses(Part[] parts) =>
+        parts.Count(part => part.Total > 0) >= PartsThatMustAgree
+        && parts.Count(part => part.Total < 0) <= 1
+        && 4 * parts.Sum(part => part.InPause) >= parts.Sum(part => part.Total);
 
     private static bool FollowsTheRuns(Part[] parts)
     {
@@ -79,6 +90,8 @@ internal sealed class Trial(int start, int end, Census first)
     /// <summary>What a figure has gained in some runs, and in the pause after them.</summary>
     private readonly record struct Part(int Runs, long InWork, long InPause)
     {
+        public long Total => InWork + InPause;
+
         public double Pace => (double)(InWork - Math.Max(0, InPause)) / Runs;
 
         public bool SlowsDown => 2 * InPause <= InWork;

@@ -12,6 +12,9 @@ internal sealed class TypeHistory(CensusKey key, int[] runs, CensusFigures[] fig
     /// <summary>The rest of the heap also has what warms up, so only a <see cref="Trial"/> can judge its pace.</summary>
     public bool Grows => key == CensusKey.Rest || PilesUp || GetsLonger;
 
+    /// <summary>Whether the test's own roots have more in every interval. Only a <see cref="Trial"/> can tell if that is growth.</summary>
+    public bool MayFollowTheClock => !key.IsShared && UsedBytes.Rises;
+
     public bool PilesUp => Counts.Rises && (LeavesAnObjectEachRun || RisesEvenly(Bytes));
 
     public bool IsEven => Growing.IsEven;
@@ -21,7 +24,7 @@ internal sealed class TypeHistory(CensusKey key, int[] runs, CensusFigures[] fig
     public bool IsDoublingArray => !PilesUp && !HasMoreElements && Bytes.HasDoublingSteps;
 
     /// <summary>What one run adds, if it <see cref="Grows"/>.</summary>
-    public GrowingType Growth => new(key.Type.Name, PilesUp ? Counts.LastPace : 0, Growing.LastPace);
+    public GrowingType Growth => new(key.Type.Name, Counts.Rises ? Counts.LastPace : 0, Growing.LastPace);
 
     private Series Counts { get; } = new(runs, Array.ConvertAll(figures, one => one.Count));
 
