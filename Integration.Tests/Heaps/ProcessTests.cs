@@ -6,6 +6,7 @@ using MemTrace.Tests.Subject;
 using MemTrace.Tests.Support;
 using MemTrace.Tests.Watches;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Options;
 
 namespace MemTrace.Heaps.Tests;
 
@@ -110,6 +111,17 @@ public sealed class ProcessTests : WatchTest
     }
 
     [Fact]
+    public void VariableThatAnEndpointCaptures_IsNamedByItsMethod()
+    {
+        Endpoints.Registered = new ConfigureOptions<object>(Endpoints.MapUploads());
+
+        Assert.Equal(
+            ["captured in Endpoints.MapUploads"],
+            RowsOf(() => ((ConfigureOptions<object>)Endpoints.Registered).Configure(Block()))
+        );
+    }
+
+    [Fact]
     public void Mock_MayRecordItsCalls_AndHidesNoStaticLeak()
     {
         Action<byte[]>[] doubles = [.. Doubles.All.Select(create => create())];
@@ -149,6 +161,44 @@ public sealed class ProcessTests : WatchTest
 
         Assert.Null(Measure(() => _broker.Retained[0] = Block(), inPauses: Leak).Failure());
         Assert.Equal("Themes.Changed", Assert.Single(Measure(Themes.Subscribe, inPauses: Leak).Holders).Name);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(15)]
+    public void AnotherTestThatLeaks_MakesNoHealthyTestRunLonger(int millisecondsForEachLeak)
+    {
+        (var time, TimeSpan next) = (new ManualTime(), TimeSpan.Zero);
+        Action work = () => Pass(TimeSpan.FromMilliseconds(1));
+
+        // The first growth test of a process warms MemTrace up, which can cost an interval without any other test.
+        Measure(() => { }, runs: null);
+        MemoryGrowth growth = new GrowthMeasurement(Root, runs: null, [_broker], work) { Time = time }.Run(work, Pass);
+
+        Assert.Equal("Nothing grows in 128 runs.", growth.ToString());
+
+        void Pass(TimeSpan span)
+        {
+            for (time.Now += span; next <= time.Now; next += TimeSpan.FromMilliseconds(millisecondsForEachLeak))
+                Themes.AddPage();
+        }
+    }
+
+    [Fact]
+    public void StaticFieldThatGrowsInOneRunOfAHundred_IsFound()
+    {
+        int runs = 0;
+
+        MemoryGrowth growth = Measure(
+            () =>
+            {
+                if (++runs % 100 == 0)
+                    Themes.AddPage();
+            },
+            runs: null
+        );
+
+        Assert.Contains("Kept by: static Themes.s_pages", growth.Failure(), StringComparison.Ordinal);
     }
 
     [Fact]

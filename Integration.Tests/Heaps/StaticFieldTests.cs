@@ -16,6 +16,7 @@ public sealed class StaticFieldTests : WatchTest
                 "Named.Bytes",
                 "Plain.Items",
                 "Repository.s_rows",
+                "WithKeys.Current",
                 "WithoutConstructor.Bytes",
             ],
             await SubjectProcess.RunAsync("statics")

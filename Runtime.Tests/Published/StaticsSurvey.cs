@@ -21,6 +21,8 @@ internal static class StaticsSurvey
         WithoutConstructor.Bytes = new byte[Size];
         WithoutConstructor.OfThread = new byte[Size];
         InAStruct.Slice = new byte[Size];
+        WithKeys.Current.Bytes = new byte[Size];
+        WithKeys.Next = default(Key);
         Named<int>.Bytes = new byte[Size];
         Lazily.Bytes = new byte[Size];
         var services = new Services(Repository<string>.Create());
@@ -81,6 +83,21 @@ internal static class StaticsSurvey
     internal struct InAStruct
     {
         public static ReadOnlyMemory<byte> Slice { get; set; }
+    }
+
+    /// <summary>The program has used these structs, and that has not run their static constructor.</summary>
+    internal static class WithKeys
+    {
+        public static Key Current;
+
+        public static Key? Next { get; set; }
+    }
+
+    internal struct Key
+    {
+        public byte[]? Bytes;
+
+        static Key() => NoteConstructor(nameof(Key));
     }
 
     internal static class Named<T>

@@ -12,6 +12,9 @@ internal sealed class ProcessSearch : IReferenceVisitor
     private readonly MetTypes<ProcessType> _types;
     private readonly Neighbors _neighbors = new();
 
+    // A closure names a row only below these. Below a field of the program, it is a part of that.
+    private readonly HashSet<Region> _ofServices = [];
+
     // Only the first has marked objects, which wait to be read.
     private readonly Queue<Arrival>[] _stages = Array.ConvertAll(
         Enum.GetValues<Stage>(),
@@ -105,9 +108,19 @@ internal sealed class ProcessSearch : IReferenceVisitor
             return;
 
         (ProcessType owner, Region region) = (_parent!.Type, _parent.Region);
-        if (region.Kind != RegionKind.Double && field < owner.Rows.Length && owner.Rows[field] is { } row)
-            region = owner.Regions[field] ??= _regions.Shared(row);
+        bool mayNameARow =
+            owner.Facts.Role == ObjectRole.Closure ? _ofServices.Contains(region) : region.Kind != RegionKind.Double;
+        if (mayNameARow && field < owner.Rows.Length && owner.Rows[field] is { } row)
+            region = owner.Regions[field] ??= AddRow(row, owner.Facts);
         Offer(value, region, label: null, Stage.Near, _parent, field);
+    }
+
+    private Region AddRow(string row, TypeFacts owner)
+    {
+        Region region = _regions.Shared(row);
+        if (owner.Holder is null)
+            _ofServices.Add(region);
+        return region;
     }
 
     private void Offer(

@@ -41,6 +41,7 @@ internal sealed class ProcessType
             { Holder: { } holder } => Array.ConvertAll(holder.Fields, field =>
                 holder.Shape.IsInner && !field.IsEvent ? null : field.Name
             ),
+            { CaptureName: { } name } => Array.ConvertAll(facts.ReferenceFields, _ => name),
             { Role: ObjectRole.Container } => Array.ConvertAll(facts.ReferenceFields, _ => HolderNames.Libraries),
             { IsService: true, Type.IsNested: false } => Array.ConvertAll(facts.ReferenceFields, _ =>
                 facts.ServiceName

@@ -17,6 +17,7 @@ internal static class RowBuilder
         Nothing,
         Service,
         Double,
+        Closure,
         Program,
     }
 
@@ -110,6 +111,11 @@ internal static class RowBuilder
         bool hasBuffers = region.Kind is RegionKind.Program or RegionKind.EntryCache;
         if (region.Owner is { IsLongLived: false })
             return above with { HasBuffers = hasBuffers && above.HasBuffers };
+        if (region.Owner is { Facts.Role: ObjectRole.Closure })
+        {
+            bool isPartOfAbove = above.NamedBy == NamedBy.Program || above.IsOfDouble;
+            return isPartOfAbove ? above : new(region.Name!, NamedBy.Closure, hasBuffers) { Field = above.Name };
+        }
 
         NamedBy source = region.Kind switch
         {
@@ -170,7 +176,7 @@ internal static class RowBuilder
     // A service behind a double has its own name, and is the double's all the same.
     private readonly record struct Label(string Name, NamedBy NamedBy, bool HasBuffers, bool IsOfDouble = false)
     {
-        /// <summary>If the row is a container's service or the event of an inner class, the field through which the walk has reached it.</summary>
+        /// <summary>If the row is a container's service, a closure or the event of an inner class, the holder through which the walk has reached it.</summary>
         public string? Field { get; init; }
     }
 

@@ -95,6 +95,11 @@ internal sealed class RowRules(Survey survey, TurnQueue turns)
                 return new(Turn.Caches, site.Region);
         }
 
+        bool lacksAField =
+            site.Region is { Kind: RegionKind.Services or RegionKind.Container } or { Name: null, Parent: null };
+        if (type.Facts.CaptureName is { } name && lacksAField && type.TryAddHolder(collectionOwner: null))
+            return new(Turn.Fields, _regions.Add(new(name, site.Region, RegionKind.Program) { Owner = type }));
+
         return PlaceByRole(value, type.Facts, site.Region);
     }
 

@@ -18,7 +18,7 @@ internal sealed class RowType(TypeFacts facts, bool isSkipped)
     public bool IsPlain { get; } = !isSkipped && facts is { Role: ObjectRole.Plain, Holder: null, DoubleName: null };
 
     /// <summary>True until the objects that were met show that the class is data.</summary>
-    public bool IsLongLived { get; private set; } = facts.Holder is not null;
+    public bool IsLongLived { get; private set; } = facts.Holder is not null || facts.Role == ObjectRole.Closure;
 
     /// <summary>Whether it is an annotated cache that has its bytes first, also with too many objects to name a row.</summary>
     public bool IsShard { get; } =
@@ -39,7 +39,7 @@ internal sealed class RowType(TypeFacts facts, bool isSkipped)
         bool isTreeNode = collectionOwner?.Facts.Type.IsAssignableFrom(Facts.Type) == true;
         if (isTreeNode)
             collectionOwner!.IsLongLived = false;
-        IsLongLived &= !isTreeNode && Holders < Facts.Holder!.Shape.MaxObjects;
+        IsLongLived &= !isTreeNode && Holders < (Facts.Holder?.Shape.MaxObjects ?? ClassShape.MaxWithCollection);
         Holders += IsLongLived ? 1 : 0;
         return IsLongLived;
     }

@@ -28,7 +28,7 @@ internal sealed record StaticRoot(
         {
             IEnumerable<FieldInfo> fields = type.GetFields(Statics).Where(HoldsSharedObjects);
             return new(
-                [.. fields.Select(field => (HolderNames.OfField(field, type), field.GetValue(null)))],
+                [.. fields.Select(field => (HolderNames.OfField(field, type), StaticValue.Of(field)))],
                 CacheClasses.Includes(type) ? Turn.Caches : Turn.Fields,
                 TestDoubles.IsOfProgram(type)
             );

@@ -6,7 +6,7 @@ namespace MemTrace;
 /// <param name="IsInner">Whether it is a part of what holds it. It then names a row only if no field above it can.</param>
 internal sealed record ClassShape(bool HasCollection, bool IsInner)
 {
-    private const int MaxWithCollection = 16;
+    public const int MaxWithCollection = 16;
 
     /// <summary>With more objects, the class is data.</summary>
     public int MaxObjects => HasCollection ? MaxWithCollection : 1;

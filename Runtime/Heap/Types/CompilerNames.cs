@@ -4,7 +4,7 @@ namespace MemTrace;
 /// <remarks><c>memtrace measure</c> compiles this file too.</remarks>
 internal static class CompilerNames
 {
-    private const string EntryPoint = "<Main>$";
+    public const string EntryPoint = "<Main>$";
 
     /// <summary><c>Fire</c> for <c>&lt;&lt;Fire&gt;b__0&gt;d</c>. Empty if the name has none, as in <c>&lt;&gt;c</c>.</summary>
     public static string MemberIn(string name)

@@ -10,6 +10,9 @@ internal enum ObjectRole
 
     Delegate,
 
+    /// <summary>The variables that lambdas of the program have captured.</summary>
+    Closure,
+
     /// <summary>A suspended method of the program, or its task.</summary>
     Await,
 

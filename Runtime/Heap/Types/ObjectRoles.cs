@@ -85,6 +85,8 @@ internal static class ObjectRoles
             return found.Role;
         if (StateMachineOf(type) is { } machine)
             return Assemblies.IsOwn(machine) ? ObjectRole.Await : ObjectRole.Waiters;
+        if (IsClosure(type) && Assemblies.OriginOf(type) == Origin.Program)
+            return ObjectRole.Closure;
         return type.IsArray || Assemblies.IsOwn(type) ? ObjectRole.Plain : OfLibraryClass(type);
     }
 
@@ -102,6 +104,9 @@ internal static class ObjectRoles
         for (Type? one = type; one is not null; one = one.BaseType)
             yield return one;
     }
+
+    private static bool IsClosure(Type type) =>
+        type.IsClass && !type.IsArray && type.Name.StartsWith("<>c__DisplayClass", StringComparison.Ordinal);
 
     private static ObjectRole OfLibraryClass(Type type)
     {
