@@ -73,6 +73,28 @@ public sealed class ProcessTests : WatchTest
         );
 
     [Fact]
+    public void RestOfTheHeapThatWarmsUpInPauses_StaysASuspect()
+    {
+        (var time, int warmingPauses) = (new ManualTime(), 20);
+        Action work = () =>
+        {
+            time.Now += TimeSpan.FromMilliseconds(5);
+            Themes.Scratch();
+        };
+
+        MemoryGrowth growth = new GrowthMeasurement(Root, runs: null, [], work) { Time = time }.Run(work, WarmUp);
+
+        Assert.Equal("the rest of the heap", Assert.Single(growth.Holders).Name);
+
+        void WarmUp(TimeSpan pause)
+        {
+            time.Now += pause;
+            for (int left = warmingPauses-- > 0 ? (int)pause.TotalMilliseconds : 0; left > 0; left--)
+                Themes.Scratch();
+        }
+    }
+
+    [Fact]
     public void GarbageThatWaitsForItsFinalizer_IsNoGrowth() => Assert.Empty(RowsOf(() => _ = new Finalizable()));
 
     [Fact]

@@ -25,9 +25,12 @@ internal sealed class RowHistory
     /// <summary>The objects that have risen in every interval, or by one for each run in the last two, or in rare steps.</summary>
     public IReadOnlySet<CensusKey> Suspects => _stops[^1].Suspects!;
 
-    /// <summary>What each suspect beyond the test's own roots has gained in the last interval, in bytes.</summary>
+    /// <summary>The suspects beyond the test's own roots that have gained in the last interval, with those bytes.</summary>
     public Dictionary<CensusKey, long> SharedGains =>
-        Suspects.Where(key => key.IsShared).ToDictionary(key => key, key => Last.GainOf(key, _stops[^2].Census));
+        Suspects
+            .Select(key => (Key: key, Bytes: Last.GainOf(key, _stops[^2].Census)))
+            .Where(gain => gain.Key.IsShared && gain.Bytes > 0)
+            .ToDictionary();
 
     private IEnumerable<Stop> Judged => _stops.TakeLast(JudgedStops);
 
