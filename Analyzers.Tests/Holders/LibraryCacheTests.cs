@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Common.Syntax;
 using MemTrace.Analyzers.Holders.Projects;
@@ -13,6 +14,9 @@ public sealed class LibraryCacheTests
         using BitFaster.Caching;
         using BitFaster.Caching.Lfu;
         using BitFaster.Caching.Lru;
+        using EasyCaching.Core;
+        using LazyCache;
+        using Microsoft.AspNetCore.OutputCaching;
         using Microsoft.Extensions.Caching.Distributed;
         using Microsoft.Extensions.Caching.Hybrid;
         using Microsoft.Extensions.Caching.Memory;
@@ -31,7 +35,18 @@ public sealed class LibraryCacheTests
             typeof(Microsoft.Extensions.Caching.Memory.MemoryCache),
             typeof(ZiggyCreatures.Caching.Fusion.IFusionCache),
             typeof(BitFaster.Caching.ICache<,>),
+            typeof(LazyCache.IAppCache),
+            typeof(EasyCaching.Core.IEasyCachingProvider),
+            typeof(System.Runtime.Caching.ObjectCache),
         }.Select(type => MetadataReference.CreateFromFile(type.Assembly.Location)),
+        MetadataReference.CreateFromFile(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "netstandard.dll")),
+        MetadataReference.CreateFromFile(
+            Directory.GetFiles(
+                Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "Microsoft.AspNetCore.App"),
+                "Microsoft.AspNetCore.OutputCaching.dll",
+                SearchOption.AllDirectories
+            )[0]
+        ),
     ];
 
     [Theory]
@@ -50,6 +65,20 @@ public sealed class LibraryCacheTests
     [InlineData("ConcurrentLfu<string, byte[]>", "cache.TryGet(key, out var found) ? found : null")]
     [InlineData("IAsyncCache<string, Photo>", "await cache.GetOrAddAsync(key, _ => Task.FromResult(made))")]
     [InlineData("IScopedCache<string, System.IO.MemoryStream>", "cache.ScopedGetOrAdd(key, _ => null).Value.ToArray()")]
+    [InlineData("IMemoryCache", "cache.Set(key, made)")]
+    [InlineData("ConcurrentLru<string, byte[]>", "cache.First().Value")]
+    [InlineData("ICache<string, Photo>", "cache.Select(pair => pair.Value.Data).ToList()")]
+    [InlineData("IAppCache", "cache.GetOrAdd(key, () => made)")]
+    [InlineData("IAppCache", "await cache.GetAsync<byte[]>(key)")]
+    [InlineData("IEasyCachingProvider", "(await cache.GetAsync<byte[]>(key)).Value")]
+    [InlineData("System.Runtime.Caching.MemoryCache", "(byte[])cache.Get(key)")]
+    [InlineData("System.Runtime.Caching.ObjectCache", "cache[key] as Photo")]
+    [InlineData("IOutputCacheStore", "await cache.GetAsync(key, default)")]
+    [InlineData("IBufferDistributedCache", "cache.Get(key)")]
+    [InlineData(
+        "IBufferDistributedCache",
+        "new System.Buffers.ArrayBufferWriter<byte>() is var to && cache.TryGet(key, to) ? to : null"
+    )]
     public async Task KeptPayload_IsUncounted(string cache, string value) =>
         Assert.Equal(["MT1010"], await CheckAsync(Viewer(cache, $"_kept.Add({value});")));
 
@@ -64,6 +93,11 @@ public sealed class LibraryCacheTests
     [InlineData("IMemoryCache", "var data = cache.Get<byte[]>(key); await Task.Yield(); Console.Write(data[0]);")]
     [InlineData("IFusionCache", "_kept.Add(cache.TryGet<User>(key).Value);")]
     [InlineData("ConcurrentLru<string, byte[]>", "cache.AddOrUpdate(key + 1, cache.GetOrAdd(key, _ => []));")]
+    [InlineData("ConcurrentLru<string, byte[]>", "foreach (var pair in cache) _kept.Add(pair.Key);")]
+    [InlineData("IMemoryCache", "_kept.Add(cache.Set(key, made.Name));")]
+    [InlineData("IAppCache", "_kept.Add(cache.Get<User>(key));")]
+    [InlineData("IEasyCachingProvider", "_kept.Add(cache.Get<string>(key).Value);")]
+    [InlineData("System.Runtime.Caching.ObjectCache", "_kept.Add((User)cache.Get(key));")]
     public async Task SmallObjectOrUseWithoutHolder_GetsNoFinding(string cache, string body) =>
         Assert.Empty(await CheckAsync(Viewer(cache, body)));
 

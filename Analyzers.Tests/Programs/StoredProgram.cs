@@ -68,23 +68,23 @@ internal sealed record StoredProgram(string Name, string Path, int FirstLine, st
     public Task<ImmutableArray<Diagnostic>> AnalyzeAsync(params DiagnosticAnalyzer[] others) =>
         AllAnalyzers.RunAsync(Compile(), AnalyzerOptions, others);
 
-    /// <summary>The programs of a file, with names that are relative to a folder.</summary>
+    /// <summary>The programs of a file, with names that are relative to a folder. Each gets the types that are outside the namespaces.</summary>
     public static IEnumerable<StoredProgram> Read(string path, string folder)
     {
         string topic = System.IO.Path.GetRelativePath(folder, path)[..^".cs".Length].Replace('\\', '/');
-        return CSharpSyntaxTree
+        var members = CSharpSyntaxTree
             .ParseText(File.ReadAllText(path), TestCompilation.ParseOptions)
             .GetCompilationUnitRoot()
-            .Members.Select(member =>
-                member is NamespaceDeclarationSyntax program
-                    ? new StoredProgram(
-                        $"{topic}/{program.Name}",
-                        path,
-                        program.GetLocation().GetLineSpan().StartLinePosition.Line,
-                        program.ToString()
-                    )
-                    : throw new FormatException($"{path} has code outside a namespace block: {member}")
-            );
+            .Members;
+        MemberDeclarationSyntax[] shared = [.. members.Where(member => member is not NamespaceDeclarationSyntax)];
+        return members
+            .OfType<NamespaceDeclarationSyntax>()
+            .Select(program => new StoredProgram(
+                $"{topic}/{program.Name}",
+                path,
+                program.GetLocation().GetLineSpan().StartLinePosition.Line,
+                program.AddMembers(shared).ToString()
+            ));
     }
 
     private string[] Comments(string prefix) =>

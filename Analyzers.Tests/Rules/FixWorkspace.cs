@@ -136,6 +136,9 @@ internal sealed class FixWorkspace
     /// <summary>Leaves only the exact fixes, because a project for Native AOT gets no watch.</summary>
     public void ForbidWatches() => Set("PublishAot", "true");
 
+    public void Annotate(IEnumerable<string> lines) => _solution = _solution.AddAdditionalDocument(
+        DocumentId.CreateNewId(ProjectId), "MemTrace.Annotations.txt", string.Join('\n', lines), filePath: "/MemTrace.Annotations.txt");
+
     public void Reference(MetadataReference library) => _solution = _solution.AddMetadataReference(ProjectId, library);
 
     /// <summary>Sets an MSBuild property.</summary>

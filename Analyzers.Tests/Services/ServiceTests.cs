@@ -1,4 +1,5 @@
 using System.Globalization;
+using MemTrace.Analyzers.Tests.Programs;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -8,28 +9,12 @@ namespace MemTrace.Analyzers.Tests.Services;
 /// <summary>Whole programs whose authors knew only the manual, each with faults that are put in one at a time.</summary>
 public sealed class ServiceTests(ITestOutputHelper output)
 {
-    public static TheoryData<string> Names => ["Agent", "Broker", "Gateway"];
+    public static TheoryData<string> Names => ["Agent", "Broker", "Gateway", "Shipper"];
 
     [Theory, LongTest]
-    [InlineData("Agent")]
-    [InlineData("Broker", "Ingest.AppendLoopAsync", "Program.ConsumeAsync")]
-    [InlineData("Gateway")]
-    public async Task CorrectService_GetsNoWarning_ApartFromMembersWithTooManyPaths(
-        string name,
-        params string[] members
-    )
-    {
-        var findings = await FindingsAsync(Service.Read(name).Source);
-
-        Assert.Equal(
-            members.Select(member => $"MT5002 {member}"),
-            from finding in findings
-            where IsWarning(finding.Rule)
-            let words = $"{finding.Rule} {finding.Message.Split('\'').ElementAtOrDefault(1)}"
-            orderby words
-            select words
-        );
-    }
+    [MemberData(nameof(Names))]
+    public async Task CorrectService_GetsNoWarning(string name) =>
+        Assert.DoesNotContain(await FindingsAsync(Service.Read(name).Source), finding => IsWarning(finding.Rule));
 
     [Theory, LongTest]
     [MemberData(nameof(Names))]
@@ -64,7 +49,8 @@ public sealed class ServiceTests(ITestOutputHelper output)
     private static async Task<List<(string Rule, string Message)>> FindingsAsync(string source)
     {
         var tree = CSharpSyntaxTree.ParseText(source, TestCompilation.ParseOptions, "/Service.cs");
-        var findings = await AllAnalyzers.RunAsync(TestCompilation.OnAllLibraries.AddSyntaxTrees(tree), new([]));
+        var options = new StoredProgram("Service", tree.FilePath, 0, source).AnalyzerOptions;
+        var findings = await AllAnalyzers.RunAsync(TestCompilation.OnAllLibraries.AddSyntaxTrees(tree), options);
         return [.. findings.Select(finding => (finding.Id, finding.GetMessage(CultureInfo.InvariantCulture)))];
     }
 }

@@ -26,6 +26,12 @@ internal sealed record InferredContracts
     /// <summary>The owned fields that hold an owner, and no copy of their own.</summary>
     public HashSet<ISymbol> ObjectFields { get; } = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The owned fields that hold leases, or objects that own one.</summary>
+    public HashSet<ISymbol> LeaseFields { get; } = new(SymbolEqualityComparer.Default);
+
+    /// <summary>The fields that may get a copy which is no lease. In any other, a buffer beside a lease is an ordinary value.</summary>
+    public HashSet<ISymbol> FieldsWithOtherCopies { get; } = new(SymbolEqualityComparer.Default);
+
     /// <summary>The types whose own code puts copies into their owned fields.</summary>
     public HashSet<ISymbol> FillingTypes { get; } = new(SymbolEqualityComparer.Default);
 

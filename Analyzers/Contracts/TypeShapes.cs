@@ -122,7 +122,8 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
             ? shape with { Parts = [.. shape.Parts.Zip(all.Parts, (known, other) => !known.Shape.HasCopies && IsOnlyReleased(other.Shape) ? other : known)] }
             : shape;
 
-    private bool IsOnlyReleased(Shape part) => part.Kind == ShapeKind.Copy && !IsSystem(part.Type) && contracts.HasReleaseHalf(part.Type);
+    private bool IsOnlyReleased(Shape part) =>
+        part.Kind == ShapeKind.Copy && (contracts.IsLease(part.Type) || (!IsSystem(part.Type) && contracts.HasReleaseHalf(part.Type)));
 
     /// <summary>Whether a value of the type is a copy, or has one in its elements or members.</summary>
     public bool MayHold(ITypeSymbol type) => Of(type).HasCopies || Holders.Of(type).HasCopies;
@@ -172,7 +173,7 @@ internal sealed class TypeShapes(MemoryContracts contracts, bool isReleased = fa
             return new Shape(ShapeKind.Copy, type, null, []);
         if (depth > MaximumDepth || type.TypeKind is TypeKind.Error or TypeKind.Dynamic || type.SpecialType is SpecialType.System_String or SpecialType.System_Object)
             return Empty(type);
-        if (contracts.IsReportable(type) || (isReleased && (contracts.HasReleaseHalf(type) || contracts.IsRented(type))))
+        if (contracts.IsReportable(type) || (isReleased && (contracts.HasReleaseHalf(type) || contracts.IsRented(type) || contracts.IsLease(type))))
             return OnlyCarries(type) && Inside(type, depth) is var inside && HasSingleCopies(inside) ? inside : new Shape(ShapeKind.Copy, type, null, ImmutableArray<(string, Shape)>.Empty);
         return Inside(type, depth);
     }

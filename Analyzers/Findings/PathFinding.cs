@@ -88,6 +88,8 @@ internal sealed record PathFinding(
     /// <summary>The subject is a field that owns its content without <c>[OwnsMemory]</c>.</summary>
     public bool IsInferredOwner { get; init; }
 
+    public bool IsLease { get; init; }
+
     /// <summary>Set if the subject is an owned field whose class does not count or release its content.</summary>
     public OwnerDuty? Duty { get; init; }
 

@@ -134,7 +134,7 @@ internal static class FindingMessage
         ? $". {Quoted(project)} cannot use the attribute yet: add the MemTrace.Analyzers package to that project, or use an annotation file"
         : "";
 
-    private static string Noun(PathFinding finding) => finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
+    private static string Noun(PathFinding finding) => finding.IsLease ? "lease" : finding.SubjectKind == SubjectKind.Buffer ? "buffer" : "copy";
 
     private static string CopyWithVerb(PathFinding finding) => finding.Facts.Portion is MemoryPortion.Dangling or MemoryPortion.NonDangling
         ? "The bytes of " + Copy(finding, inSentence: true) + Which(finding.Facts.Portion) + " are"

@@ -38,6 +38,7 @@ internal static class FindingProperties
     private const string LimitOf = "limitOf";
     private const string OuterHolder = "outerHolder";
     private const string HasCountedStore = "hasCountedStore";
+    private const string BudgetLine = "budgetLine";
     private const string HolderPlace = "holderPlace";
     private const string PartOf = "partOf";
     private const string Part = "part";
@@ -81,6 +82,7 @@ internal static class FindingProperties
                 LimitOf = diagnostic.Text(LimitOf),
                 OuterHolder = diagnostic.Text(OuterHolder),
                 HasCountedStore = diagnostic.Flag(HasCountedStore),
+                BudgetLine = diagnostic.Text(BudgetLine),
                 Place = diagnostic.Text(HolderPlace),
             };
 
@@ -139,6 +141,7 @@ internal static class FindingProperties
             .With(LimitOf, facts.LimitOf)
             .With(OuterHolder, facts.OuterHolder)
             .With(HasCountedStore, facts.HasCountedStore)
+            .With(BudgetLine, facts.BudgetLine)
             .With(HolderPlace, facts.Place)
             .With(Subject, subject);
 

@@ -24,6 +24,9 @@ internal sealed record HolderFacts
     /// <summary>Another store into the holder is counted.</summary>
     public bool HasCountedStore { get; init; }
 
+    /// <summary>The annotation line for a method that gets the size of the bytes, and may be a budget.</summary>
+    public string? BudgetLine { get; init; }
+
     /// <summary>Where the holder is, if its finding is shown at a call. An editor may drop the additional locations in other projects.</summary>
     public string? Place { get; init; }
 
@@ -43,6 +46,9 @@ internal sealed record HolderFacts
             LimitOf = holder.IsLimit ? holder.Lender : null,
             OuterHolder = store.Verdict.OuterHolder is { } outer ? MemberWords.Of(outer) : null,
             HasCountedStore = holder.Stores.Any(one => one.Verdict.HasCountOfBytes),
+            BudgetLine = store.Verdict.UnannotatedAmount is { ContainingSymbol: var method } amount
+                ? $"ReportsMemory ; {method.ContainingType.ToDisplayString()}.{method.Name} ; #{amount.Name}"
+                : null,
         };
 
     public static HolderFacts Of(HolderFinding finding) =>

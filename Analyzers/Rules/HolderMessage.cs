@@ -11,8 +11,6 @@ namespace MemTrace.Analyzers.Rules;
 /// <summary>The words of a finding about a holder or a collection of buffers.</summary>
 internal static class HolderMessage
 {
-    private const string HowToHeedRefusal = "Test the result of the count, and do not keep the bytes after a refusal";
-
     public static string NameOf(Holder holder) =>
         holder.Kind switch
         {
@@ -50,8 +48,7 @@ internal static class HolderMessage
                 NameOf(holder),
                 bytes + place,
                 reason,
-                (store.Verdict.Reason == StoreJudge.RefusalIgnored ? HowToHeedRefusal : HowToCount(holder.Kind))
-                    + AdviceAbout(finding.Orphans),
+                HowToCount(holder.Kind, store.Verdict) + AdviceAbout(finding.Orphans),
             ],
             { IsLimit: true } =>
             [
@@ -97,6 +94,16 @@ internal static class HolderMessage
         verdict.UnfollowedAssembly is { } assembly
             ? $". If '{assembly}' is one of your projects, a build with MemTraceFollowReferences reads that step"
             : "";
+
+    private static string HowToCount(HolderKind kind, StoreVerdict verdict) =>
+        verdict switch
+        {
+            { Reason: StoreJudge.RefusalIgnored } =>
+                "Test the result of the count, and do not keep the bytes after a refusal",
+            { UnannotatedAmount: { } amount } =>
+                $"If that is a budget, add [ReportsMemory] to its parameter '{amount.Name}'. Otherwise, count the bytes in a [CountsMemory] counter or a trace",
+            _ => HowToCount(kind),
+        };
 
     private static string HowToCount(HolderKind kind) =>
         kind switch

@@ -33,7 +33,8 @@ internal static class EachCopy
         }
 
         var shape = fault.Source.Shapes.OfMarked(type);
-        switch (shape.Kind)
+        var disposesLease = shape.Parts.Any(part => fault.Source.Contracts.IsLease(part.Shape.Type)) && LeaseSignatures.DisposalsOf(type).Any();
+        switch (disposesLease ? ShapeKind.Copy : shape.Kind)
         {
             case ShapeKind.Copy:
                 foreach (var statements in write(name, type, symbol))

@@ -105,10 +105,9 @@ internal static class FieldFix
             isFirstChoice ? Key : OwnCounterKey,
             Edits(fault, stored, fields, counter.Account).Select(counter.Declare)
         );
-        var replacesAccount = isFirstChoice && accounts is not [] && counter.HasGauge;
-        if (!replacesAccount)
-            return BudgetAccounts.OnlyWithoutBudget(fault, proposal);
-        if (traces is [] || preferred is not null || BudgetAccounts.BudgetOfClass(fault) is not null)
+        if (OwnBudgets.Around(fault) is not null)
+            return OwnBudgets.OnlyWithoutBudget(fault, proposal);
+        if (!isFirstChoice || !counter.HasGauge || traces is [] || preferred is not null)
             return proposal;
 
         fault.Refuse("several traces could get the gauge, and the class prefers none. Choose an account in an editor.");

@@ -15,6 +15,8 @@ internal static class HolderFix
         fault switch
         {
             { KindOfHolder: HolderKind.Field, Holder: { } holder } => CopyOrCount(fault, () => InField(fault, holder)),
+            { KindOfHolder: HolderKind.Await } when OwnBudgets.OfSecondCount(fault, field: null) is { } cause =>
+                Refused(fault, cause),
             { KindOfHolder: HolderKind.Await } => CopyOrCount(fault, () => AcrossAwait(fault)),
             { KindOfHolder: HolderKind.Task } => Refused(
                 fault,

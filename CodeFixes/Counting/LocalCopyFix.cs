@@ -36,7 +36,7 @@ internal static class LocalCopyFix
         )
             return [];
         var edits = Edits(fault, counter.Account).Select(counter.Declare);
-        return [BudgetAccounts.OnlyWithoutBudget(fault, new($"Count {fault.CopyName} with a new field", Key, edits))];
+        return [OwnBudgets.OnlyWithoutBudget(fault, new($"Count {fault.CopyName} with a new field", Key, edits))];
     }
 
     /// <summary>For a copy whose size a trace or a budget must get back. No other fix can count it, so this one refuses if it has no edit.</summary>

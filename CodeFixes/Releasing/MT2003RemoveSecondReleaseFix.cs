@@ -15,6 +15,8 @@ public sealed class MT2003RemoveSecondReleaseFix() : MemTraceFix("MT2003")
 {
     private protected override IEnumerable<FixProposal> Propose(Fault fault)
     {
+        if (!Removals(fault).Any())
+            fault.Refuse("neither release is a single statement about this copy. Decide which code owns it, and remove the other release.");
         yield return new FixProposal($"Remove the duplicate release of {fault.CopyName}", "MemTrace.MT2003.Remove", Removals(fault)) { MayTakeSeveral = true };
     }
 

@@ -30,9 +30,9 @@ public sealed partial class SolutionFixTests
 
     public static TheoryData<int> PartlyCountedSeeds => [.. Enumerable.Range(0, 60)];
 
-    /// <summary>A watch and a new counter both cover the whole field, so they would count some bytes twice.</summary>
+    /// <summary>A watch and a new counter both cover the whole field, so they would count some bytes twice. A budget would see neither.</summary>
     [Theory, MemberData(nameof(PartlyCountedSeeds))]
-    public async Task Field_GetsItsOwnRegistration_ExactlyIfNoStoreIsCounted(int seed)
+    public async Task Field_GetsItsOwnRegistration_ExactlyIfNoStoreIsCounted_AndItsClassHasNoBudget(int seed)
     {
         var random = new Random(seed);
         var (type, insert, take) = s_queues[random.Next(s_queues.Length)];
@@ -69,6 +69,7 @@ public sealed partial class SolutionFixTests
 
         var after = string.Concat(result.Files.Select(file => file.After));
         var isRegistered = after.Contains("Child(\"Link._items\")");
-        Assert.True(isRegistered == !hasCount, $"{link}\n{after}\n{ReportOf(result)}");
+        var hasBudget = !hasProducer && parameter.StartsWith("IBudget", StringComparison.Ordinal);
+        Assert.True(isRegistered == (!hasCount && !hasBudget), $"{link}\n{after}\n{ReportOf(result)}");
     }
 }

@@ -37,16 +37,20 @@ public sealed class StoredProgramVerdictTests
         "Borrows/Wrappers/KeptFromPublicWrapper.Faulty",
         "Borrows/Wrappers/ReadFromPublicWrapper.Correct",
         "Ownership/FieldsWithoutAttributes/WrapperWithLeaveOpen.Correct",
+        "Ownership/LeaseCarriers/EmptyBatchIsDropped.Correct",
+        "Ownership/Leases/InElements_BesideACountedQueue.Correct",
         "Releasing/Proof/AWorkerEmptiesTheFieldBeforeTheDisposal",
         "Releasing/Proof/FlagOfTheInnerStructSkipsItsDisposal.Correct",
     ];
 
-    /// <summary>The programs with a fault in an amount, whose places are all clean by themselves.</summary>
+    /// <summary>The programs with a fault in an amount or in the owner of an owner, whose places are all clean by themselves.</summary>
     private static readonly string[] s_withFaultAtNoPlace =
     [
         "Borrows/Callees/OtherTypeLosesItsCopyOfPayload.Correct",
         "Borrows/Callees/OtherTypeLosesItsCopyOfPayload.Faulty",
         "Calls/HelpersCheckedAlone/SendLoopWithRetries.Faulty",
+        "Ownership/LeaseCarriers/BatchOfItemsSkipped.Faulty",
+        "Ownership/LeasedBytes/HelpersBufferAfterAFailure.Faulty",
     ];
 
     [Theory]

@@ -10,9 +10,9 @@ public class LargeCalleeTests
     private static readonly string s_filler = string.Concat(Enumerable.Repeat("Console.WriteLine(1);", 1_000));
 
     [Fact]
-    public void The_copies_that_it_borrows_and_releases_stay_checked() =>
+    public void The_copy_that_it_borrows_stays_checked_and_the_one_that_it_releases_is_undecided() =>
         Assert.Equal(
-            [FindingKind.NotReleasedOnEveryPath],
+            [FindingKind.NotReleasedOnEveryPath, FindingKind.Undecided],
             KindsIn(
                 $$"""
                 class C(Cache cache)

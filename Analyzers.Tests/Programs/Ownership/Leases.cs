@@ -163,7 +163,7 @@ namespace InOutParameter.Correct
     {
         public async Task SendAsync(int id)
         {
-            byte[] copy = pages.Get(id).ToArray(); // MT5001
+            byte[] copy = pages.Get(id).ToArray();
             if (!budget.TryReserve(copy.Length, out var lease))
                 return;
             using (lease)
@@ -261,7 +261,7 @@ namespace UnknownDisposal.Faulty
     {
         public void Send(byte[] frame)
         {
-            var lease = budget.Reserve(frame.Length); // MT5001
+            var lease = budget.Reserve(frame.Length); // MT2001
             peer.Write(frame);
         }
     }
@@ -310,13 +310,20 @@ namespace EndedByAnotherMethod.Correct
         public void Send(byte[] frame)
         {
             var lease = budget.Reserve(frame.Length);
-            peer.Write(frame);
-            lease.Complete();
+            try
+            {
+                peer.Write(frame);
+            }
+            finally
+            {
+                lease.Complete();
+            }
         }
     }
 }
 
-namespace KeptByItsBudget.Correct
+// A lease needs its own disposal, even if its budget has another way to end it.
+namespace LeftToItsBudget.Faulty
 {
     public sealed class Budget(MemoryTrace trace)
     {
@@ -342,7 +349,7 @@ namespace KeptByItsBudget.Correct
     {
         public void Send(byte[] frame)
         {
-            budget.Reserve(frame.Length); // MT5001
+            budget.Reserve(frame.Length); // MT2001
             peer.Write(frame);
         }
     }
@@ -418,8 +425,8 @@ namespace OfATrackedCopy_IsPassedOn.Correct
     {
         public void Send(Action<IDisposable> disposeLater)
         {
-            var batch = cache.Take(); // MT5001
-            disposeLater(budget.Reserve(batch.TotalBytes));
+            var batch = cache.Take();
+            disposeLater(budget.Reserve(batch.TotalBytes)); // MT5001
         }
 
         public void SendByHand()
@@ -456,65 +463,5 @@ namespace Discarded.Faulty
     public sealed class Connection(Budget budget)
     {
         public void Open() => budget.Reserve(4096); // MT2001
-    }
-}
-
-namespace Discarded.Correct
-{
-    public sealed class Budget
-    {
-        private long _used;
-
-        public Lease Reserve([ReportsMemory] long bytes)
-        {
-            _used += bytes;
-            return new Lease(this, bytes);
-        }
-
-        public void Release([ReleasesMemory] long bytes) => _used -= bytes;
-
-        public void Reset() => _used = 0;
-    }
-
-    public sealed class Lease(Budget budget, long bytes) : IDisposable
-    {
-        public void Dispose() => budget.Release(Interlocked.Exchange(ref bytes, 0));
-    }
-
-    public sealed class Connection(Budget budget)
-    {
-        public void Open() => budget.Reserve(4096); // MT5001
-
-        public void Close() => budget.Release(4096);
-    }
-}
-
-namespace DiscardedBeforeAReset.Correct
-{
-    public sealed class Budget
-    {
-        private long _used;
-
-        public Lease Reserve([ReportsMemory] long bytes)
-        {
-            _used += bytes;
-            return new Lease(this, bytes);
-        }
-
-        public void Release([ReleasesMemory] long bytes) => _used -= bytes;
-
-        public void Reset() => _used = 0;
-    }
-
-    public sealed class Lease(Budget budget, long bytes) : IDisposable
-    {
-        public void Dispose() => budget.Release(Interlocked.Exchange(ref bytes, 0));
-    }
-
-    public sealed class Connection(Budget budget)
-    {
-        public void Open() => budget.Reserve(4096); // MT5001
-
-        public void Close() => budget.Reset();
     }
 }

@@ -95,6 +95,9 @@ internal sealed class CounterUsers(
 
     public bool AddsToTrace() => HasUpdate(update => update.Op == OpCode.Report);
 
+    /// <summary>Each lease is followed as a copy, so such a budget is compared with no collection.</summary>
+    public bool OnlyTakesLeases() => HasUpdate(TakesLease) && !HasUpdate(update => !TakesLease(update));
+
     public bool SubtractsFromTrace() => HasUpdate(update => update.Op == OpCode.Release);
 
     /// <summary>Whether the trace has a way to subtract. Otherwise it is a total that only grows.</summary>
@@ -157,6 +160,8 @@ internal sealed class CounterUsers(
     bool IFlowFacts.MayGive(Callee callee, FlowStart start) => false;
 
     bool IFlowFacts.MayUse(Callee callee, int argument) => callee.Kind == CalleeKind.Inline;
+
+    private static bool TakesLease(Instruction update) => update.Data is Accounting { Lease: not LeaseUse.None };
 
     private bool HasUpdate(Func<Instruction, bool> matches) =>
         Mentioning([counter])

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using MemTrace.Analyzers.Holders.Projects;
 using Microsoft.CodeAnalysis;
 
 namespace MemTrace.Analyzers.Findings.Accepting;
@@ -42,15 +43,7 @@ internal sealed record CompiledEntry(string CheckId, string Member, int? Max = n
     }
 
     public static IEnumerable<CompiledEntry> AllOf(Compilation project) =>
-        from attribute in project.Assembly.GetAttributes()
-        where attribute is { AttributeClass.Name: "SuppressMessageAttribute", ConstructorArguments.Length: 2 }
-        from argument in attribute.NamedArguments
-        let target = TextOf(argument.Value)
-        where argument.Key == "Target" && target is ['~', ..]
-        select Parse(TextOf(attribute.ConstructorArguments[1]), target.Substring(1));
+        ProjectDiagnostics.GlobalSuppressions(project).Select(entry => Parse(entry.CheckId, entry.Member));
 
     public bool IsOf(DiagnosticDescriptor rule) => CheckId.Split('/')[0] == rule.Id;
-
-    private static string TextOf(TypedConstant argument) =>
-        argument is { Kind: TypedConstantKind.Primitive, Value: string text } ? text : "";
 }

@@ -49,6 +49,7 @@ internal static class FindingBuilder
                 (keeper ?? method)?.ContainingAssembly is { } project && !project.HasMemoryAttributes()
                     ? project.Name
                     : null,
+            IsLease = (verdict.Example?.Copy.Layout ?? source?.Layout)?.HasLease == true,
             IsInferredOwner = source?.IsInferred == true,
             IsContent = IsAboutContent(verdict),
             Amount = verdict.Kind == FindingKind.WrongAmount ? AmountWords(site.Node) : null,

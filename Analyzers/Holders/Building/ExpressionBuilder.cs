@@ -308,6 +308,8 @@ internal sealed class ExpressionBuilder(MemberBuilder member, GraphWriter writer
         var value = member.Evaluate(conversion.Operand);
         if (conversion.OperatorMethod?.IsLibrary() == false)
             return member.Calls.Convert(value, conversion.OperatorMethod);
+        if (conversion.Type?.Name == nameof(IEnumerable<>) && member.Calls.EnumerateCache(value) is { } cached)
+            return cached;
         if (value?.Shape.Kind == ShapeKind.Object && member.Calls.Enumerate(value, conversion.Type) is { } elements)
             return writer.LinkAll([value, elements], writer.Value(conversion.Type));
         return conversion.Conversion.IsImplicit ? value : writer.Link(value, writer.Value(conversion.Type));

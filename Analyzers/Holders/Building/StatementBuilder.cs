@@ -116,7 +116,8 @@ internal sealed class StatementBuilder(MemberBuilder member, GraphWriter writer,
         if (loop.IsAsynchronous)
             AwaitElements(loop, collection);
         writer.Syntax = loop.Collection.Syntax;
-        var elements = member.Calls.Unwrap(collection, info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod);
+        var elements = member.Calls.EnumerateCache(collection)
+            ?? member.Calls.Unwrap(collection, info.GetEnumeratorMethod, info.CurrentProperty?.GetMethod);
         var element = member.Places.ElementOf(elements, info.ElementType);
         member.Places.Assign(
             loop.LoopControlVariable,

@@ -38,8 +38,10 @@ internal sealed class Node(ValueShape shape, FlowFunction function, SyntaxNode s
     public Sink? Sink { get; set; }
 
     /// <summary>This node, and those that can have the same object after assignments.</summary>
-    public List<Node> Aliases() =>
-        Graphs.Closure([this], node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
+    public List<Node> Aliases() => AliasesOf([this]);
+
+    public static List<Node> AliasesOf(IEnumerable<Node> nodes) =>
+        Graphs.Closure(nodes, node => node.Out.Where(edge => edge.IsAlias).Select(edge => edge.To));
 
     /// <summary>Its aliases, and those of the collections in it.</summary>
     public List<Node> Parts() =>

@@ -7,15 +7,19 @@ namespace MemTrace.Analyzers.Holders.Projects;
 /// <remarks>Since .NET 11, each project references such a library, and most use none of it. Those must not pay for a search for <c>Get</c>.</remarks>
 internal static class CacheLibraries
 {
-    /// <summary>A part of the namespace of each library. To name a cache, some file of the project has to spell it.</summary>
-    public const string Namespace = "Caching";
+    /// <summary>A part of the namespace of each library. To name a cache, some file of the project has to spell one.</summary>
+    public static readonly string[] Namespaces = ["Caching", "EasyCaching", "LazyCache", "OutputCaching"];
 
     public static bool Includes(string? assembly) =>
         assembly
             is "Microsoft.Extensions.Caching.Abstractions"
                 or "Microsoft.Extensions.Caching.Memory"
+                or "Microsoft.AspNetCore.OutputCaching"
+                or "System.Runtime.Caching"
                 or "ZiggyCreatures.FusionCache"
-                or "BitFaster.Caching";
+                or "BitFaster.Caching"
+                or "EasyCaching.Core"
+                or "LazyCache";
 
     public static bool MayBeUsedIn(Compilation project)
     {
@@ -24,7 +28,7 @@ internal static class CacheLibraries
             && (references.Any(MayExposeCache) || project.SyntaxTrees.Any(NamesLibrary));
     }
 
-    private static bool NamesLibrary(SyntaxTree file) => FileWords.Of(file)[Namespace] is not [];
+    private static bool NamesLibrary(SyntaxTree file) => Namespaces.Any(word => FileWords.Of(file)[word] is not []);
 
     /// <summary><c>shop.Cache.TryGetValue(key, out var page)</c> names no library. Microsoft's own assemblies keep their caches private.</summary>
     private static bool MayExposeCache(IAssemblySymbol reference) =>

@@ -12,7 +12,9 @@ internal static class ProjectDiagnostics
 {
     /// <summary>The diagnostic with the severity that its owner gives it, or null if the owner would not show it.</summary>
     public static Diagnostic? Filter(Diagnostic diagnostic, Compilation owner) =>
-        CompilationWithAnalyzers.GetEffectiveDiagnostics([diagnostic], owner).FirstOrDefault(one => !one.IsSuppressed);
+        CompilationWithAnalyzers
+            .GetEffectiveDiagnostics([SiblingFields.Separate(diagnostic, owner)], owner)
+            .FirstOrDefault(one => !one.IsSuppressed);
 
     /// <summary>The places at which a <c>#pragma</c> or <c>SuppressMessage</c> covers a rule. Each call reads all suppressions of the owner.</summary>
     public static HashSet<Location> SuppressedInSource(
@@ -21,7 +23,7 @@ internal static class ProjectDiagnostics
         Compilation owner
     )
     {
-        var diagnostics = places.ConvertAll(place => Diagnostic.Create(rule, place));
+        var diagnostics = places.ConvertAll(place => SiblingFields.Separate(Diagnostic.Create(rule, place), owner));
         var effective = CompilationWithAnalyzers.GetEffectiveDiagnostics(diagnostics, owner).ToList();
 
         // Roslyn looks for no suppression of a rule that is turned off.
@@ -30,6 +32,18 @@ internal static class ProjectDiagnostics
             effective.AddRange(CompilationWithAnalyzers.GetEffectiveDiagnostics(turnedOff, WithoutSeverities(owner)));
         return [.. effective.Where(one => one.IsSuppressed).Select(one => one.Location)];
     }
+
+    /// <summary>The second argument of each assembly-level <c>SuppressMessage</c>, and the documentation ID of its target.</summary>
+    public static IEnumerable<(string CheckId, string Member)> GlobalSuppressions(Compilation project) =>
+        from attribute in project.Assembly.GetAttributes()
+        where attribute is { AttributeClass.Name: "SuppressMessageAttribute", ConstructorArguments.Length: 2 }
+        from argument in attribute.NamedArguments
+        let target = TextOf(argument.Value)
+        where argument.Key == "Target" && target is ['~', ..]
+        select (TextOf(attribute.ConstructorArguments[1]), target.Substring(1));
+
+    public static string TextOf(TypedConstant argument) =>
+        argument is { Kind: TypedConstantKind.Primitive, Value: string text } ? text : "";
 
     /// <summary>Replaces each location outside the analyzed compilation by its path. The owner is null if it is that compilation.</summary>
     public static Diagnostic Move(Diagnostic diagnostic, Compilation? owner, Compilation analyzed)

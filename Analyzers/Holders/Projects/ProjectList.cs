@@ -78,7 +78,8 @@ internal sealed class ProjectList(ILookup<string, string> values, ILookup<string
         };
     }
 
-    private bool MayNameLibraryCache(string source) => ChecksLibraryCaches && source.Contains(CacheLibraries.Namespace);
+    private bool MayNameLibraryCache(string source) =>
+        ChecksLibraryCaches && CacheLibraries.Namespaces.Any(source.Contains);
 
     private IEnumerable<IIncrementalGenerator> Generators()
     {

@@ -13,6 +13,9 @@ internal sealed class OwnerCheck : Check
     /// <summary>The owned fields whose content had all its obligations met on some path.</summary>
     public HashSet<Acquisition> Emptied { get; } = [];
 
+    /// <summary>The owned fields that some path leaves with a lease which another field has too.</summary>
+    public HashSet<Acquisition> Sharing { get; } = [];
+
     /// <summary>A history has put a copy into an owned field.</summary>
     public bool HasFilledOwner { get; private set; }
 
@@ -96,6 +99,7 @@ internal sealed class OwnerCheck : Check
             case Boundary.Kept or Boundary.KeptOrEmptied or Boundary.KeptOrEnded:
                 Value[] owners = [.. values, path.State.Statics];
                 Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
+                Sharing.UnionWith(FieldsThatShareLease(path.State, values[0]));
                 Array.ForEach(owners, owner => CheckKept(path, owner, boundary, _ => true));
                 if (!path.State.IsDisposed && !path.IsOver)
                     Array.ForEach(owners, owner => DoubtEmptiedElements(path, owner));
@@ -121,6 +125,15 @@ internal sealed class OwnerCheck : Check
         if (path.State[copy].OwnerDoubt is { } doubt && path.State.IsOpen(copy))
             path.Abandon([copy], doubt);
     }
+
+    private static IEnumerable<Acquisition> FieldsThatShareLease(State state, Value owner) =>
+        from entry in state[owner].Fields
+        where entry.Field.Owned?.Layout.HasLease == true
+        from copy in state.CopiesIn(entry.Value).Union(state.CarriedBy(entry.Value))
+        group entry.Field.Owned! by copy into fields
+        where fields.Count() > 1
+        from field in fields
+        select field;
 
     /// <summary>A new owner goes into an existing or disposable object, by a field that is not owned.</summary>
     private static void LeaveNewOwners(PathRun path, Value value, Store store, Field? field)
@@ -336,7 +349,7 @@ internal sealed class OwnerCheck : Check
                     Reason = stays ? $"it stays in its owner, which {verb} it again" : null,
                     StaysInOwner = stays,
 
-                    NeedsHistory = mayBeSkipped || mayBeScratch,
+                    NeedsHistory = (mayBeSkipped || mayBeScratch) && !obligation.Has(CopyFlags.EndedByUsing),
                 }
             );
         }
@@ -349,17 +362,19 @@ internal sealed class OwnerCheck : Check
             where entry.Field.Owned is { Layout: ListLayout, IsRented: false }
             from copy in path.State.CarriedBy(entry.Value).Where(path.State.IsReleased)
             let released = path.State[copy].Obligation!
+            where !released.Has(CopyFlags.EndedByUsing)
             select ((Origin?)released.Origin, Doubt.ReleasedInCollection(released.LastEvent))
         );
 
-    /// <summary>The copies in the new objects that an owner holds, if those own them by an attribute and have no disposal.</summary>
+    /// <summary>The copies in the new objects that an owner holds, unless such an object may know that its copy is gone.</summary>
     private static IEnumerable<(Field Field, Symbol Copy)> CopiesInCarriers(State state, Value owner) =>
         from entry in state[owner].Fields
         where entry.Field.Owned is not null
-        from carrier in state.Contents(entry.Value)
-        where Owners.IsNew(carrier) && !carrier.Has(TypeTraits.Disposable)
+        from carrier in state.Contents(entry.Value).Where(Owners.IsNew)
         from held in state.OwnedCopies(carrier)
-        where held.Field.Owned is { IsInferred: false, IsRented: false }
+        where
+            state[held.Copy].Obligation!.Has(CopyFlags.EndedByUsing)
+            || (!carrier.Has(TypeTraits.Disposable) && held.Field.Owned is { IsInferred: false, IsRented: false })
         select held;
 
     private static bool IsReleasedByCleanup(PathRun path, Obligation copy) =>

@@ -11,9 +11,6 @@ internal sealed class Coverage
     /// <summary>Code that went to unknown callers, or that was called and not followed.</summary>
     public HashSet<Callee> Skipped { get; } = [];
 
-    /// <summary>The bodies for which a summary has stood.</summary>
-    public HashSet<Function> Summarized { get; } = [];
-
     public List<BorrowingCall> BorrowingCalls { get; } = [];
 
     /// <summary>How each call of the project's own code was treated. Only people read this.</summary>

@@ -45,14 +45,12 @@ internal sealed class Flow
 
     /// <summary>Whether all copies in these functions are rented buffers. Ask only once the flow is solved.</summary>
     public bool HasOnlyRented =>
-        _hasOnlyRented ??= Functions
-            .SelectMany(function => function.Code)
-            .All(instruction =>
-                (instruction.Data.Value as Acquisition ?? (instruction.Data.Value as Field)?.Owned)
-                    is null
-                        or { IsRented: true }
-                && instruction.Op != OpCode.Report
-            );
+        _hasOnlyRented ??=
+            Sources.All(source => source.IsRented) && Code.All(instruction => instruction.Op != OpCode.Report);
+
+    /// <summary>The calls and the owned fields from which these functions get copies.</summary>
+    public IEnumerable<Acquisition> Sources =>
+        Code.Select(step => step.Data.Value as Acquisition ?? (step.Data.Value as Field)?.Owned).OfType<Acquisition>();
 
     /// <summary>Nothing happens to it that the caller would have to know.</summary>
     public bool OnlyBorrows => !Has(~Effect.Borrows);
@@ -85,6 +83,8 @@ internal sealed class Flow
         + Fields.Count
         + FieldsOfParts.Count
         + Holders.Values.Sum(relation => (int)relation);
+
+    private IEnumerable<Instruction> Code => Functions.SelectMany(function => function.Code);
 
     /// <summary>Whether any of the effects happens to the value or to a part.</summary>
     public bool Has(Effect effects) => ((Whole | Parts | Length) & effects) != 0;

@@ -110,8 +110,6 @@ internal sealed class Slice
         // The check of a boundary looks only at references, and those are never left out.
         if (readsOperands && _function.Code[position].Op != OpCode.Check)
             Add(position);
-        if (_function.Code[position] is { Data: Boundary.Summarized, Args: [var answer, ..] })
-            Read(answer);
     }
 
     private void Add(int position)

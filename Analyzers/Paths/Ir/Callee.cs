@@ -77,9 +77,6 @@ internal abstract class Callee(string name, CalleeKind kind)
     /// <summary>The declared type of an argument, if it is known.</summary>
     public virtual IrType? TypeOfArgument(int argument) => null;
 
-    /// <summary>Where the copies would be in an awaited result of this type if the callee had <c>[TracksMemory]</c>.</summary>
-    public virtual Layout? ResultLayout(IrType result, Portion portion) => null;
-
     /// <summary>Set if an argument is a channel whose elements the callee takes out and releases. It stands for their owner.</summary>
     public virtual Field? ChannelReadFrom(int argument) => null;
 

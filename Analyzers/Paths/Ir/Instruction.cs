@@ -100,7 +100,7 @@ internal enum UseKind
 /// <summary>How values leave the analyzed member.</summary>
 internal enum Boundary
 {
-    /// <summary>For the summary: a <c>bool</c> result or the exception, any other result, the arguments, and what these were before.</summary>
+    /// <summary>For the summary: the result, the arguments, and what these were before.</summary>
     Summarized,
 
     /// <summary>Returned without an attribute by a member whose callers may be out of sight.</summary>

@@ -6,6 +6,18 @@ namespace MemTrace.Analyzers.Paths.Ir;
 internal closed record Layout(IrType? Type)
 {
     public bool MayBeNull { get; init; }
+
+    public bool IsOnlyPooled => !HasCopy(static copy => !copy.IsPooled);
+
+    public bool HasLease => HasCopy(static copy => copy.IsLease);
+
+    public bool HasCopy(Func<CopyLayout, bool> matches) =>
+        this switch
+        {
+            ListLayout list => list.Element.HasCopy(matches),
+            ObjectLayout holder => holder.Parts.Any(part => part.Layout.HasCopy(matches)),
+            CopyLayout copy => matches(copy),
+        };
 }
 
 /// <summary>The value is a copy.</summary>
@@ -29,6 +41,12 @@ internal sealed record CopyLayout(IrType Type, bool NeedsRelease, Disposal Dispo
 
     /// <summary>Pools are checked, and no annotated member of the program reports or releases this type.</summary>
     public bool IsPooled { get; init; }
+
+    /// <summary>It is a lease, or a disposable that owns one. By convention, code that gets it may take over its disposal.</summary>
+    public bool IsLease { get; init; }
+
+    /// <summary>A second disposal of this lease releases nothing.</summary>
+    public bool MayBeDisposedTwice { get; init; }
 
     public static CopyLayout Plain(IrType type) =>
         new(type, NeedsRelease: false, Disposal.None, IsWrapper: false) { IsPlain = true, IsOnlyCounted = true };

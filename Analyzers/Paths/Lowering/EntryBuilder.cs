@@ -152,13 +152,13 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 Move(result, Emit(OpCode.Call, [.. environment, .. inputs.Select(input => input.Argument)], callee));
                 if (method.ReturnType.IsTask() || (method.IsAsync && method.ReturnsVoid))
                     Move(result, Emit(OpCode.Await, [result], true));
-                Summarize(method, environment, inputs, result, hasThrown: false);
+                Summarize(environment, inputs, result);
                 if (!isResultLast)
                     DeliverResult();
             },
             exception =>
             {
-                Summarize(method, environment, inputs, exception, hasThrown: true);
+                Summarize(environment, inputs, Null());
                 DoubtForwardedElements(inputs);
                 if (isInSight)
                     Do(OpCode.Check, visible, Boundary.Visible);
@@ -199,7 +199,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
     }
 
     /// <summary>Values that have nothing to do with copies are left out, because what is known about a live value keeps paths apart.</summary>
-    private void Summarize(IMethodSymbol method, int[] receiver, List<Input> inputs, int outcome, bool hasThrown)
+    private void Summarize(int[] receiver, List<Input> inputs, int result)
     {
         if (CopyArguments is null)
             return;
@@ -209,15 +209,11 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
                 ? null
                 : input
         );
-        var mayTellFate =
-            ResultTypes.IsBoolean(method)
-            && (CopyArguments.Count > 0 || slots.Exists(slot => slot?.Argument != slot?.Value));
         var nothing = Null();
         Do(
             OpCode.Check,
             [
-                hasThrown || mayTellFate ? outcome : nothing,
-                hasThrown ? nothing : outcome,
+                result,
                 .. receiver,
                 .. slots.Select(slot => slot?.Argument ?? nothing),
                 .. receiver,
@@ -232,7 +228,7 @@ internal sealed class EntryBuilder(LoweringContext context) : FunctionBuilder(0)
 
     private int Pass(CopyArgument copy, IParameterSymbol parameter)
     {
-        var source = new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, copy.Unreported, copy.Layout)
+        var source = new Acquisition(AcquisitionKind.Parameter, Site!, parameter.Name, Portion.None, copy.Layout)
         {
             IsOfCaller = true,
             Loan = copy.Loan,

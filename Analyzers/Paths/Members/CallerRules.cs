@@ -103,7 +103,7 @@ internal sealed class CallerRules(MemberChecks members)
         && loss.Copy.Has(PlaceFlags.Visible);
 
     private Verdict? AtCallers(Suspect suspect) =>
-        CallersOf(suspect).SelectMany(members.ShownFor).Any(caller => caller.Outcome.HasRun(suspect.Check.Body!))
+        CallersOf(suspect).SelectMany(members.ShownFor).Any(caller => caller.Outcome.HasEntered(suspect.Check.Body!))
             ? null
             : suspect.Verdict;
 

@@ -41,7 +41,7 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
         var runs = callers
             .Where(caller => !IsStartOfWorker(caller))
             .SelectMany(ChecksThatRunHelper)
-            .Where(caller => !_bodies.Contains(caller.Body!))
+            .Where(caller => !_bodies.Contains(caller.Body!) && !(IsAboutContent && SeesOnlyOwnerOfLease(caller)))
             .ToList();
         if (runs.Count == 0)
             return MayDependOnUnseenCaller(callers) ? CallerRules.NeedingHistory(_verdict) : _verdict;
@@ -153,6 +153,17 @@ internal sealed class LatentFault(Suspect suspect, MemberChecks members, CallerR
         _verdict.Cause is { Step: TrailStep.True or TrailStep.False, Site: SourceSite test }
         && test.Node.DescendantTokens()
             .Any(word => suspect.Method.Parameters.Any(parameter => parameter.Name == word.ValueText));
+
+    /// <summary>The caller follows the helper's object as one lease, so its fields are empty there.</summary>
+    private bool SeesOnlyOwnerOfLease(MemberCheck caller) =>
+        caller
+            .Outcome.Runs.SelectMany(run => run.Copies.Sources)
+            .Any(source =>
+                source.Layout.HasCopy(copy =>
+                    copy is { IsLease: true, Type: SourceType owner }
+                    && SymbolFacts.Same(owner.Symbol.OriginalDefinition, suspect.Method.ContainingType)
+                )
+            );
 
     private bool IsShown(MemberCheck check) => members.ShownFor(check.Method).Contains(check);
 

@@ -34,6 +34,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict =>
                 ("the callee that adds its size shows the loss", IsShownByCallee(verdict, check) ? null : verdict),
             verdict => ("the field may be empty between calls", InScratchField(verdict)),
+            verdict => ("another field may have the same lease", InSharingField(verdict)),
             verdict =>
                 (
                     "such a fault counts only if a constructor, up to three calls and the disposal lead to it",
@@ -49,7 +50,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
                     InUnknownField(verdict, copy => IsOnlyInCounter(copy) && IsKeptOnSomePath(copy, check))
                 ),
             verdict => ("its caller may own the collection", InUnknownField(verdict, IsParameterThatIsKept)),
-            verdict => ("a rented buffer needs no attribute", RentedForUnseenCallers(verdict)),
+            verdict => ("a rented buffer or a lease needs no attribute", RentedForUnseenCallers(verdict)),
             verdict => ("it may wait for room for its own count", MayWaitForRoom(verdict, check) ? null : verdict),
         ];
         foreach (var rule in rules)
@@ -97,9 +98,21 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             is {
                 Doubt: null,
                 Example: { Kind: ViolationKind.Unreleased, Copy.IsSingleContent: true },
-                Origin.Source: { IsInferred: true } field
+                Origin.Source: { MayBeScratch: true } field
             }
         && CopiesKeptBy(field).All(copy => copy.IsContent || copy.Has(CopyFlags.Transferred))
+            ? verdict.DependingOnOwner()
+            : verdict;
+
+    /// <summary>An index and a queue may both have a lease, and either may release it.</summary>
+    private Verdict InSharingField(Verdict verdict) =>
+        verdict
+            is {
+                Doubt: null,
+                Example.Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed,
+                Origin.Source: { IsInferred: true } field
+            }
+        && checks.SelectMany(check => check.Outcome.Runs).Any(run => run.Checks.Owners.Sharing.Contains(field))
             ? verdict.DependingOnOwner()
             : verdict;
 
@@ -213,9 +226,11 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
         IEnumerable<IOperation> OperationsOf(IMethodSymbol method) => MemberOperations.Of(method, Context);
     }
 
-    /// <summary>Libraries give out rented buffers under rules of their own, so that is no fault.</summary>
+    /// <summary>Libraries give out rented buffers under rules of their own, and whoever gets a lease knows to dispose it. So that is no fault.</summary>
     private static Verdict RentedForUnseenCallers(Verdict verdict) =>
-        verdict is { Doubt: null, Kind: FindingKind.UnmarkedHandOut, Origin.Source.IsRented: true }
+        verdict
+            is { Doubt: null, Kind: FindingKind.UnmarkedHandOut }
+                and ({ Origin.Source.IsRented: true } or { Example.Copy.Layout.IsLease: true })
             ? verdict with
             {
                 Doubt = new(

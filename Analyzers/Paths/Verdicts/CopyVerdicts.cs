@@ -13,7 +13,7 @@ internal sealed class CopyVerdicts(CheckedRun run, ExecutionOptions options)
     public List<Verdict> Decide()
     {
         var verdicts = run
-            .Exploration.Violations.Where(violation => !IsLaterUseOfOwner(violation))
+            .Exploration.Violations.Where(violation => !IsLaterUseOfOwner(violation) && !IsHarmlessRepeat(violation))
             .GroupBy(violation => violation.Copy.Origin.Site)
             .SelectMany(copy => Decide(copy.ToLookup(violation => violation.Kind)))
             .ToList();
@@ -47,6 +47,12 @@ internal sealed class CopyVerdicts(CheckedRun run, ExecutionOptions options)
                 Kind: ViolationKind.ReleasedTwice or ViolationKind.UsedAfterRelease,
                 Copy.Origin.Source.HoldsOwner: true
             };
+
+    /// <summary>But a lease that is disposed in a collection, or after its transfer, has ended while its bytes are still in use.</summary>
+    private static bool IsHarmlessRepeat(Violation violation) =>
+        violation is { Kind: ViolationKind.ReleasedTwice, Copy.Layout.MayBeDisposedTwice: true }
+        && !violation.Copy.Has(CopyFlags.Transferred)
+        && (!violation.StaysInOwner || violation.Copy.IsSingleContent);
 
     private IEnumerable<Verdict> Decide(ILookup<ViolationKind, Violation> found)
     {

@@ -7,13 +7,16 @@ namespace MemTrace.Analyzers.Paths.Verdicts;
 
 /// <summary>The verdicts for one entry function.</summary>
 /// <param name="Verdicts">A clean copy has none.</param>
-/// <param name="Runs">The exploration that they come from. There is none if the analysis has failed.</param>
+/// <param name="Runs">The explorations that they come from, the best one first. There is none if the analysis has failed.</param>
 internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<CheckedRun> Runs)
 {
     /// <summary>Every exploration that was tried on the way to these verdicts. Only people read this.</summary>
-    public List<Attempt> Attempts { get; } = [];
+    public List<Attempt> Attempts { get; init; } = [];
 
     public bool RanOutOfBudget => Has(DoubtKind.OutOfBudget);
+
+    /// <summary>Not even a narrower exploration has finished, which is MT5002.</summary>
+    public bool IsStopped => Verdicts.Exists(verdict => verdict.Doubt?.Cause == Doubt.TooManyPaths);
 
     public int Faults => Verdicts.Count(verdict => verdict.Doubt is null);
 
@@ -68,45 +71,25 @@ internal sealed record Outcome(List<Verdict> Verdicts, IReadOnlyList<CheckedRun>
 
     public bool HasEntered(Function function) => Runs.Any(run => run.Coverage.Entered.ContainsKey(function));
 
-    /// <summary>Whether a function has run, itself or through its summary.</summary>
-    public bool HasRun(Function function) =>
-        HasEntered(function) || Runs.Any(run => run.Coverage.Summarized.Contains(function));
-
     public bool HasSkipped(Callee callee) => Runs.Any(run => run.Coverage.Skipped.Contains(callee));
 
     private Summary Summarize()
     {
-        var leavesCopies = Runs.Any(run => run.Checks.Summary.LeavesCopies || run.Copies.FillsArgument);
-
-        // Whether such a fault happens depends on the caller, so the body runs there.
-        var hasLatentFault = Verdicts.Exists(verdict =>
-            verdict.Example
-                is {
-                    Kind: not ViolationKind.Exposed,
-                    Copy: { IsPayload: true } or { Origin.Source.Kind: not AcquisitionKind.Call }
-                }
-        );
-        if (RanOutOfBudget)
+        if (IsStopped || Runs is not [{ Checks: var checks, Copies.FillsArgument: var fillsArgument }, ..])
             return Summary.Unfinished;
-        var summary =
-            Runs is [{ Copies.FillsArgument: false } only] && !hasLatentFault
-                ? only.Checks.Summary.ToSummary()
-                : new(leavesCopies, []);
-        return summary with
-        {
-            LeavesCopiesToOtherTypes = Runs.Any(run =>
-                run.Checks.Summary.LeavesCopiesToOtherTypes || run.Copies.FillsArgument
-            ),
-            BorrowUse = FindBorrowUse(),
-        };
-    }
 
-    /// <summary>A caller may rule out a fault by its arguments, so it has to run a member that has one.</summary>
-    private BorrowUse FindBorrowUse() =>
-        Runs is [{ Copies.FillsArgument: false, Checks.Charges.MayLeaveCharge: false } run]
-        && !Verdicts.Exists(verdict => verdict is { IsAboutBorrowedBytes: true, IsSuggestion: false, Doubt: null })
-            ? run.Checks.Summary.BorrowUse
-            : BorrowUse.Any;
+        // A caller may rule out a fault by its arguments, so it has to run a member that has one.
+        var hasFaultWithBorrow = Verdicts.Exists(verdict =>
+            verdict is { IsAboutBorrowedBytes: true, IsSuggestion: false, Doubt: null }
+        );
+        return fillsArgument ? Summary.Unknown
+            : hasFaultWithBorrow || checks.Charges.MayLeaveCharge || RanOutOfBudget
+                ? checks.Summary.Found with
+                {
+                    BorrowUse = BorrowUse.Any,
+                }
+            : checks.Summary.Found;
+    }
 
     public string? NameOf(Origin origin) =>
         Runs.Select(run => run.Copies.NameOf(origin)).FirstOrDefault(name => name is not null);

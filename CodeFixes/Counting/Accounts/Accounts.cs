@@ -17,6 +17,7 @@ internal static class Accounts
     public static List<Account> For(Fault fault, ITypeSymbol copy, ISymbol? store)
     {
         var search = new ReporterSearch(fault, fault.Acquisition.SpanStart);
+        var hasBudget = OwnBudgets.Around(fault) is not null;
         var counters = search
             .Counters()
             .Where(counter => counter is not IPropertySymbol { SetMethod: null })
@@ -24,6 +25,11 @@ internal static class Accounts
         var traces = search
             .ForNumbers(copy)
             .Concat(search.Budgets().Where(budget => budget.Method.Parameters.Length > 1))
+            .Where(reporter =>
+                !hasBudget
+                || OwnBudgets.IsOwn(reporter.Method)
+                || AmountCall.AllIn(fault).Exists(call => call.Budget == reporter.Trace)
+            )
             .SelectMany(reporter => BudgetAccounts.Of(fault, reporter));
         var used = fault.Updates.Where(update =>
             update.Account is CounterAccount or TraceAccount { IsOwn: true }

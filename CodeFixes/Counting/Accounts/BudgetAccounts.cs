@@ -41,52 +41,6 @@ internal static class BudgetAccounts
         TraceAccount? AccountOf(Category category) => Of(fault, reporter.Trace, reporter.Receiver, report, category);
     }
 
-    /// <summary>A budget of the user that all members of the class can reach, or null. Its limit would never see a new counter.</summary>
-    public static string? BudgetOfClass(Fault fault) =>
-        new ReporterSearch(fault, fault.Acquisition.SpanStart)
-            .Budgets()
-            .Where(budget => budget.Method.ContainingNamespace.ToDisplayString() != nameof(MemTrace))
-            .FirstOrDefault(budget => Accounts.IsOfType(fault, budget.Trace, fault.Acquisition))
-            ?.Trace.Text
-        ?? MeterOfClass(fault);
-
-    /// <summary>In a class with a budget, only a person may choose a new counter.</summary>
-    public static FixProposal OnlyWithoutBudget(Fault fault, FixProposal newCounter)
-    {
-        if (BudgetOfClass(fault) is not { } budget)
-            return newCounter;
-
-        if (
-            !new ReporterSearch(fault, fault.Acquisition.SpanStart)
-                .Budgets()
-                .SelectMany(reporter => Of(fault, reporter))
-                .Any()
-        )
-            fault.Refuse(
-                $"the fix cannot tell with which methods and arguments to charge and release '{budget}'. Count the bytes there by hand."
-            );
-        return newCounter with { NeedsReview = true };
-    }
-
-    /// <summary>An object of the class that has a counter and no bytes of its own, so that it counts for those who call it.</summary>
-    private static string? MeterOfClass(Fault fault) =>
-        (
-            from call in fault.Type.DescendantNodes().OfType<InvocationExpressionSyntax>()
-            let receiver = TraceIdentities.ReceiverOf(call)
-            where
-                receiver is not (null or ThisExpressionSyntax)
-                && fault.TypeOf(receiver) is { } type
-                && IsMeter(fault, type)
-            select $"{receiver}"
-        ).FirstOrDefault();
-
-    private static bool IsMeter(Fault fault, ITypeSymbol type) =>
-        type.IsInSource()
-        && type.GetMembers().Any(member => Accounts.IsCounter(fault, member))
-        && type.GetMembers()
-            .OfType<IFieldSymbol>()
-            .All(part => part.Type.IsUnmanagedType || part.Type.Name is nameof(Object) or nameof(String) or "Lock");
-
     private static List<AmountCall> CallsOf(Fault fault, TraceName budget) =>
         AmountCall.AllIn(fault).FindAll(call => call.Budget == budget);
 

@@ -57,6 +57,7 @@ internal static class HolderWatch
             ? $"{WalkStops.Reason}. Count these bytes by hand."
             : FieldObstacles.OfRegistration(fault)
                 ?? FieldObstacles.OfWatch(fault, field)
+                ?? (holder is null ? null : OwnBudgets.Obstacle(fault))
                 ?? ObstacleIn(source.Document.Project);
         return obstacle is null
             ? WatchEdit.Of(source, declaration, kind: null)

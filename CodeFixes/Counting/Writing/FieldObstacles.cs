@@ -58,7 +58,9 @@ internal static class FieldObstacles
     /// <summary>Why a field that no account in scope follows cannot get a count of all its elements, or null.</summary>
     /// <remarks>The holder analysis also sees a count that another class makes before it passes an element on.</remarks>
     public static string? OfFirstCount(Fault fault, ISymbol field) =>
-        fault.HolderFacts.HasCountedStore ? CountedTwice : UnannotatedCounter.Obstacle(fault, field);
+        fault.HolderFacts.HasCountedStore
+            ? CountedTwice
+            : OwnBudgets.OfSecondCount(fault, field) ?? UnannotatedCounter.Obstacle(fault, field);
 
     /// <summary>Why the class of a holder gets no watch and no gauge, or null. Each of its objects would pay for one.</summary>
     public static string? OfRegistration(Fault fault) =>

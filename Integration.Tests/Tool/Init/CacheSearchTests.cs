@@ -394,6 +394,39 @@ public sealed class CacheSearchTests
         Assert.Contains("# ReleasesMemory ; Pager.Release ; #page", LinesOf(source + string.Concat(others)));
     }
 
+    [Theory]
+    [InlineData("if (_used + bytes > limit) throw new System.Exception();", "")]
+    [InlineData("", "# ")]
+    [InlineData("if (_used > 0) System.Console.Beep();", "# ")]
+    [InlineData("if (_used > _peak) _peak = _used;", "# ")]
+    public void ClassThatCountsForOthers_IsABudget_IfItHasALimit(string test, string prefix) =>
+        Assert.Equal(
+            [$"{prefix}ReportsMemory ; Quota.Charge ; #bytes", $"{prefix}ReleasesMemory ; Quota.Refund ; #bytes"],
+            LinesOf(
+                $$"""
+                public class Quota(long limit)
+                {
+                    private long _used, _peak;
+                    public void Charge(long bytes) { {{test}} Grow(bytes); }
+                    public void Refund(long bytes) => System.Threading.Interlocked.Add(ref _used, -bytes);
+                    private void Grow(long bytes) => _used += bytes;
+                }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData(
+        "Wallet",
+        "public void Pay(long cents) { if (cents > _sum) return; _sum -= cents; } public void Earn(long cents) => _sum += cents;"
+    )]
+    [InlineData(
+        "Traffic",
+        "public void Sent(long bytes) { if (_sum < limit) _sum += bytes; } public void Read(long bytes) => _sum += bytes;"
+    )]
+    public void NumberOfOtherThings_OrOneThatOnlyRises_IsNoBudget(string name, string members) =>
+        Assert.Empty(LinesOf($"public class {name}(long limit) {{ private long _sum; {members} }}"));
+
     private static string Class(string name, string member) =>
         $"public record Page(byte[] Data); public class {name} {{ private readonly Dictionary<int, Page> _pages = []; public {member} }}";
 

@@ -5,7 +5,7 @@ using static MemTrace.Analyzers.Contracts.MemoryAttributeKind;
 
 namespace MemTrace.Tool.Discovery;
 
-/// <summary>Proposes the attributes of a solution's caches, pins and counters. It may use names, because it gives no verdict.</summary>
+/// <summary>Proposes the attributes of a solution's caches, pins, counters and budgets. It may use names, because it gives no verdict.</summary>
 internal static class CacheSearch
 {
     /// <summary>Enough for a cache, the stores behind it and a fake. An interface with more is general, such as that of all handlers.</summary>
@@ -15,7 +15,11 @@ internal static class CacheSearch
     public static List<Proposal> Run(SolutionCode code)
     {
         var payloads = new Payloads(code);
-        var counters = new CounterFinder(code, payloads).Find().ToList();
+        var budgets = new BudgetFinder(code, payloads).Find();
+        var counters = new CounterFinder(code, payloads)
+            .Find()
+            .Where(counter => !budgets.Contains(counter.Number))
+            .ToList();
         var signs = new CacheSigns(code, counters.FindAll(counter => counter.Proposal.IsSure));
         var lenders = new CacheFinder(code, payloads, signs).Find().ToList();
         var sure = lenders.FindAll(lender => lender.IsSure);
@@ -26,6 +30,7 @@ internal static class CacheSearch
                 .Concat(new CopyingCacheFinder(code, payloads, signs).Find(sure))
                 .Concat(sure.SelectMany(lender => ForPins(lender.Output, code)))
                 .Concat(counters.Where(counter => !counter.CountsEntries).Select(counter => counter.Proposal))
+                .Concat(budgets.SelectMany(lines => lines))
                 .Select(proposal => AtBaseMember(proposal, code))
                 .Where(proposal => code.ProjectOf(proposal.Member) is not null)
                 .OrderBy(proposal => !proposal.IsSure)
@@ -60,8 +65,8 @@ internal static class CacheSearch
             return proposal;
         if (IsGeneral(parent.ContainingType, code))
         {
-            // An implementation may lend, but must not release an argument if its base does not (MT3002).
-            return proposal is { Kind: Releases, Target: IParameterSymbol }
+            // An implementation may lend, but must not count or release an argument if its base does not (MT3002).
+            return proposal is { Kind: MemoryAttributeKind.Reports or Releases, Target: IParameterSymbol }
                 ? proposal with
                 {
                     Doubt = $"Enable it together with a line for '{MemberWords.Of(parent)}'.",

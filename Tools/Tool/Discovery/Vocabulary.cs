@@ -54,6 +54,11 @@ internal sealed partial class Vocabulary(string alternatives)
     public static Vocabulary OtherAmount { get; } =
         new("pos|position|offset|index|start|end|cursor|remaining|left|available|free|disk|bit|window|credit");
 
+    public static Vocabulary Budget { get; } = new("budget|quota|memory|limiter");
+
+    /// <summary>A budget may count down from its limit.</summary>
+    public static Vocabulary Remainder { get; } = new("remaining|left|available|free");
+
     /// <summary>Whether the name is only one of the words.</summary>
     public bool Is(string name) => Word().Count(name) == 1 && IsIn(name);
 

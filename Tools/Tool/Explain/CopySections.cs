@@ -71,7 +71,6 @@ internal sealed class CopySections(ExplainedMember member)
         {
             Treatment.Run => "is followed, because it may change what happens to a copy",
             Treatment.TooLarge => "is too large to follow, so the copies that it gets are undecided",
-            Treatment.Summarize => "is checked by itself, and its effect on the copies is applied here",
             Treatment.RunForResult => "is small, and is followed only to get exact values",
             Treatment.Borrow => "is not followed, because its code takes over no count or release from this method",
             _ when callee.Has(CalleeTraits.Virtual) => callee.Implementations.Count == 0

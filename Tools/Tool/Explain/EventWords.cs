@@ -74,7 +74,7 @@ internal static class EventWords
         $"is passed to {call.Callee.Words}, "
         + call switch
         {
-            { IsSummarized: true } => "whose effect is known from its own check",
+            { NewCopy: not null } => "whose result is known from its own check",
             { Callee.IsLibrary: true } =>
                 "a .NET member that is presumed to use it only until the call or its task ends",
             { OnlyBorrows: true } => "whose code leaves its count and release to the caller",

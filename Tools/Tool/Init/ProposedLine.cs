@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Contracts;
 using MemTrace.Tool.Discovery;
 using Microsoft.CodeAnalysis;
@@ -22,6 +23,8 @@ internal sealed record ProposedLine(Proposal Proposal, string Text)
         var arguments = proposal.Kind switch
         {
             MemoryAttributeKind.Tracks => "(None)",
+            MemoryAttributeKind.Reports when member is IMethodSymbol method && ResultTypes.IsBoolean(method) =>
+                "(When = true)",
             MemoryAttributeKind.Lends when isGrowingOnly => "(GrowingOnly = true)",
             _ => "",
         };

@@ -13,6 +13,9 @@ internal sealed record Count(CountKind Kind, SyntaxNode Syntax, FlowFunction Fun
     /// <summary>The code that ends a scoped count: subtractions, a <c>using</c> or the helper's call. Empty if that is not known.</summary>
     public IReadOnlyList<SyntaxNode> Ends { get; init; } = [];
 
+    /// <summary>The caller that ends it, after the count's function has returned the bytes.</summary>
+    public (FlowFunction Function, IReadOnlyList<SyntaxNode> Ends)? EndInCaller { get; init; }
+
     /// <summary>It ends in a task, and not before the last <c>await</c> at which that task has the bytes.</summary>
     public bool EndsWithTask { get; init; }
 

@@ -13,7 +13,7 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
 {
     private readonly Dictionary<Identity, List<Count>> _counts = [];
     private readonly Dictionary<Chain, List<Count>> _along = [];
-    private readonly Dictionary<Identity, bool> _isEnded = [];
+    private readonly Dictionary<Identity, List<SyntaxNode>?> _ends = [];
     private readonly Dictionary<(FlowCall, CalleeScope), (bool Adds, bool Ends)> _isCertain = [];
     private readonly Elements _elements = new(graph.Shapes);
     private readonly Dictionary<FlowFunction, SyntaxNode?> _unexplained = [];
@@ -48,10 +48,16 @@ internal sealed class CountTable(Solver solver, FlowGraph graph)
             var own = Of(bytes);
             if (
                 bytes.Acquisition is { } acquired
-                && _isEnded.GetOrCompute(bytes, _ => CountScopes.AreEndedAfter(acquired, own))
+                && _ends.GetOrCompute(bytes, _ => CountScopes.EndsAfter(acquired, own)) is { } ends
             )
                 counts = counts.ConvertAll(count =>
-                    count.Kind == CountKind.Lasting ? count with { Kind = CountKind.Scoped } : count
+                    count.Kind == CountKind.Lasting
+                        ? count with
+                        {
+                            Kind = CountKind.Scoped,
+                            EndInCaller = (acquired.Function, ends),
+                        }
+                        : count
                 );
             counts.AddRange(CountScopes.PairAround(chain, own));
         }

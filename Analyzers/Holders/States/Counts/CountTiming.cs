@@ -140,18 +140,18 @@ internal static class CountTiming
     /// <summary><c>using (Reserve(size)) { … } await SendAsync(copy);</c></summary>
     private static bool EndsBefore(Count count, Chain wait)
     {
-        if (count.Ends is [] || wait.Payload.IsTracked)
+        var (function, all) = count.EndInCaller ?? (count.Function, count.Ends);
+        if (all is [] || wait.Payload.IsTracked)
             return false;
 
-        var ends = count.Ends.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));
+        var ends = all.Where(end => !(count.EndsWithTask && IsInsideTask(end, wait)));
         var hasEnded = wait.Frames.Any(frame =>
-            frame.Function == count.Function
+            frame.Function == function
             && ends.Any(end => frame.Function.Control.IsBefore(end, frame.Syntax))
             && !ends.Any(end => frame.Function.Control.IsBefore(frame.Syntax, end))
         );
         var outlivesCaller = wait.Store.Function.Symbol is { IsAsync: true, ReturnsVoid: true };
-        return hasEnded
-            || (count.Function != wait.Store.Function && (outlivesCaller || ReturnsBytes(count.Function, wait)));
+        return hasEnded || (function != wait.Store.Function && (outlivesCaller || ReturnsBytes(function, wait)));
     }
 
     /// <summary><c>var page = cache.Pin(id); await SendAsync(page.Data); page.Unpin();</c>: the cache counts a pinned page.</summary>

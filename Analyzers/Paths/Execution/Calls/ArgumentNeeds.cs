@@ -8,11 +8,11 @@ namespace MemTrace.Analyzers.Paths.Execution;
 /// <remarks><c>Log(batch)</c> only borrows. <c>Close(batch)</c> releases, so it runs, unless it is too large.</remarks>
 internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] arguments)
 {
-    /// <summary>Up to this many instructions, with its own callees, a callee is cheaper and more exact than its summary.</summary>
-    private const int InPlaceWeight = 150;
+    /// <summary>Up to this many instructions, with its own callees, a callee runs to show where a view goes.</summary>
+    private const int MaxWeightForView = 150;
 
-    /// <summary>The same for rented buffers. Each call of a helper that swaps one would otherwise add a state.</summary>
-    private const int InPlaceWeightForRented = 40;
+    /// <summary>A constructor or a getter of this size adds few paths, so even a narrow exploration runs it.</summary>
+    private const int MaxWeightNear = 40;
 
     /// <summary>How many instructions a callee may have, with its own callees, to be run at a call.</summary>
     private const int MaxWeightForRented = 400;
@@ -28,11 +28,13 @@ internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] argumen
         _options.Flows?.OfArgument(callee, argument) ?? new() { Whole = Effect.Escapes };
 
     public bool Fits(Flow flow) =>
-        _options.Reach == Reach.Unlimited || flow.Weight <= (IsAboutRented(flow) ? MaxWeightForRented : MaxWeight);
-
-    public bool IsLarge(Flow flow) => flow.Weight > (IsAboutRented(flow) ? InPlaceWeightForRented : InPlaceWeight);
-
-    private bool IsAboutRented(Flow flow) => path.Copies.AreAllRented && flow.HasOnlyRented;
+        _options.Reach switch
+        {
+            Reach.Near => flow.Weight <= MaxWeightNear,
+            Reach.Far => flow.Weight
+                <= (path.Copies.AreAllRented && flow.HasOnlyRented ? MaxWeightForRented : MaxWeight),
+            _ => true,
+        };
 
     public Treatment ForArgument(int index)
     {
@@ -94,7 +96,7 @@ internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] argumen
         Views.ShownIn(_state, arguments[index]) is [_, ..] buffers
         && ContractOf(index) is var contract
         && (contract.Has(Effect.Keeps | Effect.Returns) || buffers.Exists(buffer => _state.IsReleased(buffer)))
-        && contract.Weight <= (buffers.Exists(buffer => _state.IsReleased(buffer)) ? MaxWeight : InPlaceWeight);
+        && contract.Weight <= (buffers.Exists(buffer => _state.IsReleased(buffer)) ? MaxWeight : MaxWeightForView);
 
     /// <summary>The checks of an owner's members make sure that each leaves the owner in order. So a large one need not run.</summary>
     private Treatment ForOwner(Symbol owner, int index)
@@ -135,7 +137,7 @@ internal sealed class ArgumentNeeds(PathRun path, Callee callee, Value[] argumen
             : Treatment.Unknown;
     }
 
-    public bool HasOpenWorkIn(Symbol owner) =>
+    private bool HasOpenWorkIn(Symbol owner) =>
         _state[owner]
             .Fields.Any(entry =>
                 LeadsToCopies(entry.Value)

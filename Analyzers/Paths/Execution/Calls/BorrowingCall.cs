@@ -44,7 +44,7 @@ internal sealed record BorrowingCall(Site Site, Callee Callee, List<CopyArgument
         var isInUse =
             !state.IsReleased(bytes.Copy!) && !lender.Has(AmountFlags.BorrowsCounted) && !lender.Has(CopyFlags.Refused);
         return isLent && isInUse && !lender.IsPayload
-            ? new(position, Portion.None, lender.Layout with { MayBeNull = false })
+            ? new(position, lender.Layout with { MayBeNull = false })
             {
                 Loan = lender.Origin.Source.Loan,
                 IsLent = argument != bytes.Copy,

@@ -126,15 +126,8 @@ internal static class Calls
             path.Effort.Take(Shortcuts.Sliced);
         path.Coverage.Skipped.Add(callee);
 
-        if (treatment == Treatment.Summarize)
-            policy.Summarized!.Run(path);
-        else
-            UnknownCall.Run(
-                path,
-                callee,
-                arguments,
-                onlyBorrows: treatment is Treatment.Borrow or Treatment.RunForResult
-            );
+        var onlyBorrows = treatment is Treatment.Borrow or Treatment.RunForResult;
+        UnknownCall.Run(path, callee, arguments, onlyBorrows, policy.NewCopy);
     }
 
     /// <summary>Returns false if the callee has no body, or the stack is too deep for it.</summary>

@@ -51,7 +51,13 @@ internal static class SideEffects
         foreach (var (field, value) in state[owner].Fields)
         {
             var hasKnownLength = value.Has(TypeTraits.Resizable) && state[value][Field.Count] is not null;
-            if (hasKnownLength && field.Owned is null && state.CopiesBehind([value]).Count == 0)
+
+            // A sum over counted elements is presumed to hold after a wait, because races are out of scope.
+            var isSummed =
+                value is Symbol { Source: SymbolSource.Input }
+                && state[value].Items is not null
+                && path.Explorer.Options.Counter?.CollectionOf(state, value) is not null;
+            if (hasKnownLength && !isSummed && field.Owned is null && state.CopiesBehind([value]).Count == 0)
                 state.Heap[(Symbol)value] = state[value].WithoutItems(doubt);
         }
     }
@@ -153,15 +159,9 @@ internal static class SideEffects
         var (state, callee) = (path.State, call.Callee);
         var (cell, held) = state[variable].Fields[0];
 
-        var isKnownToStay = call.IsSummarized || Views.IsOnlySpan(state, variable, cell.Type);
-        if (isKnownToStay && state.CopiesIn(held).Count > 0)
+        if (Views.IsOnlySpan(state, variable, cell.Type) && state.CopiesIn(held).Count > 0)
             return;
-        if (
-            call.OnlyBorrows
-            && held is Symbol owner
-            && owner.Has(TypeTraits.Owner)
-            && (call.IsSummarized || !MayAssign(call, variable))
-        )
+        if (call.OnlyBorrows && held is Symbol owner && owner.Has(TypeTraits.Owner) && !MayAssign(call, variable))
         {
             ChangeObject(path, call, owner, doubt);
             return;

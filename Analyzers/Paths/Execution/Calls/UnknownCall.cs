@@ -39,29 +39,25 @@ internal sealed class UnknownCall
     /// <summary>Its inferred contract says that it leaves all copies where they are, also those in owned fields.</summary>
     public bool OnlyBorrows { get; private init; }
 
-    /// <summary>A summary says what it does to the copies in <c>ref</c> arguments.</summary>
-    public bool IsSummarized { get; private init; }
+    /// <summary>What it returns, if it is taken for <c>[TracksMemory]</c>.</summary>
+    public Acquisition? NewCopy { get; private init; }
 
-    public static void Run(PathRun path, Callee callee, Value[] arguments, bool onlyBorrows)
+    public static void Run(
+        PathRun path,
+        Callee callee,
+        Value[] arguments,
+        bool onlyBorrows,
+        Acquisition? newCopy = null
+    )
     {
         var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
-        var call = new UnknownCall(path, callee, arguments, receiver) { OnlyBorrows = onlyBorrows };
-        if (callee.Property is not { } property)
+        var call = new UnknownCall(path, callee, arguments, receiver) { OnlyBorrows = onlyBorrows, NewCopy = newCopy };
+        if (newCopy is not null || callee.Property is not { } property)
             path.Advance(call.Invoke(path));
         else if (callee.Has(CalleeTraits.Setter))
             call.Write(path, property);
         else
             path.Advance(call.Read(path, property));
-    }
-
-    /// <summary>Makes the part of a call that its summary leaves out, and returns a result that is no copy.</summary>
-    public static Value Summarized(PathRun path, Callee callee, Value[] arguments, Action<State>? beforeThrow)
-    {
-        var receiver = callee.Has(CalleeTraits.Instance) ? Fields.Dereference(path, arguments[0]) : null;
-        return new UnknownCall(path, callee, arguments, receiver) { OnlyBorrows = true, IsSummarized = true }.Invoke(
-            path,
-            beforeThrow
-        );
     }
 
     /// <summary>Whether a rented buffer goes to a parameter whose type says nothing about bytes.</summary>
@@ -95,7 +91,7 @@ internal sealed class UnknownCall
             ?? Fields.Load(path, Arguments is [var target] ? target : path.State.Statics, property);
     }
 
-    private Value Invoke(PathRun path, Action<State>? beforeThrow = null)
+    private Value Invoke(PathRun path)
     {
         var doubt = Lend(path);
         PassedValues.NoteCall(path, this);
@@ -106,17 +102,29 @@ internal sealed class UnknownCall
 
         // The call that has released its receiver is a release, and those never throw.
         if (Receiver is null || !path.State.IsReleased(Receiver))
-            MayThrow(path, beforeThrow);
+            MayThrow(path);
         foreach (var check in path.Checks)
             check.OnCallReturn(path, this);
 
         Owners.Lend(path, this);
-        var result = CallResults.Of(path, this, doubt);
+        var result = NewCopy is null ? CallResults.Of(path, this, doubt) : Acquire(path, NewCopy);
         var cursor = Views.CursorOf(path.State, this);
         SideEffects.Apply(path, this);
         result = Callee.Has(CalleeTraits.Wraps) ? Borrows.Wrap(path, this, result) : result;
         Views.Pass(path.State, this, result, cursor);
         return result;
+    }
+
+    private Value Acquire(PathRun path, Acquisition result)
+    {
+        var layout = result.Layout is CopyLayout copy
+            ? copy with
+            {
+                MayBeNull = ResultType!.Has(TypeTraits.Nullable),
+            }
+            : result.Layout;
+        var value = Acquiring.Acquire(path, result with { Site = path.Site, Layout = layout });
+        return ResultType!.Has(TypeTraits.Task) ? path.State.Create(HeapObject.Empty.With(Field.Result, value)) : value;
     }
 
     /// <summary>Gives the arguments to the callee. Returns why its result may depend on copies in a way that is not known.</summary>
@@ -190,10 +198,7 @@ internal sealed class UnknownCall
         var state = path.State;
         if (
             Arguments
-                .Where(
-                    (argument, index) =>
-                        !Views.IsOnlySpan(state, argument, Callee.TypeOfArgument(index)) && MayPassOn(path, index)
-                )
+                .Where((argument, index) => !Views.IsOnlySpan(state, argument, Callee.TypeOfArgument(index)))
                 .All(argument => state.CopiesBehind([argument], entersOwner: false).Count == 0)
         )
             return false;
@@ -210,9 +215,6 @@ internal sealed class UnknownCall
         return !isSimpleHelper || returnsObject || Arguments.Any(argument => state[argument].IsReferenceCell);
     }
 
-    private bool MayPassOn(PathRun path, int argument) =>
-        !IsSummarized || path.Explorer.Options.Flows!.OfArgument(Callee, argument).Has(Effect.Borrows | Effect.Invokes);
-
     private void Wait(PathRun path)
     {
         foreach (var check in path.Checks)
@@ -223,7 +225,7 @@ internal sealed class UnknownCall
     }
 
     /// <summary>The failure of a task counts as an exception of its call. But a call that returns its task has taken over its arguments.</summary>
-    private void MayThrow(PathRun path, Action<State>? beforeThrow)
+    private void MayThrow(PathRun path)
     {
         var state = path.State;
         var mayTakeOver = Callee.Has(CalleeTraits.Annotated) && ResultType?.Has(TypeTraits.Task) == true;
@@ -232,7 +234,7 @@ internal sealed class UnknownCall
             : [];
         foreach (var copy in taken)
             state.Flag(copy, CopyFlags.InFailedTask);
-        Exceptions.MayThrow(path, Callee, beforeThrow);
+        Exceptions.MayThrow(path, Callee);
         foreach (var copy in taken)
             state.Update(copy, obligation => obligation.Without(CopyFlags.InFailedTask));
     }

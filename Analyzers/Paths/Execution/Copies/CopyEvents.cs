@@ -16,8 +16,10 @@ internal static class CopyEvents
 
         if (how.Form == ArgumentForm.Number)
             return;
+
+        // A release may take back an amount that was added before it, and none that is added later.
         if (path.Instruction.Op is OpCode.Transfer or OpCode.Release)
-            PassedValues.Note(path, [value], Recipient.Storage);
+            PassedValues.Note(path, [value], Recipient.Storage, onlyForCharges: path.Instruction.Op == OpCode.Release);
         if (
             path.Explorer.Options.Counter is not null
             && path.Instruction.Op == OpCode.Transfer

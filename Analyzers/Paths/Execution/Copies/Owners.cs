@@ -198,7 +198,7 @@ internal static class Owners
         }
     }
 
-    /// <summary>Applies a call that is not followed to the new owners that it gets.</summary>
+    /// <summary>Applies a call that is not followed to the new owners and the leases that it gets.</summary>
     public static void Lend(PathRun path, UnknownCall call)
     {
         var state = path.State;
@@ -206,8 +206,8 @@ internal static class Owners
         {
             if (call.Callee.Has(CalleeTraits.Disposal) && call.Arguments[i] == call.Receiver)
                 Dispose(path, call.Receiver, state.CarriedBy(call.Receiver));
-            else if (NewOwnersIn(state, call.Arguments[i]).Any() && MayKeepOrEmpty(path, call, i))
-                MayHaveLeft(state, call.Arguments[i], call.Doubt);
+            else if (DisposablesIn(state, call.Arguments[i]) is [_, ..] given && MayKeepOrEmpty(path, call, i))
+                given.ForEach(owner => Doubt(state, owner, call.Doubt));
         }
     }
 
@@ -234,6 +234,12 @@ internal static class Owners
                 || state.ObligationOf(holder) is { Origin.Source.IsNewOwner: true }
                 || (state.ObligationOf(holder) is not null && holder.Has(TypeTraits.MemoryOwner))
             );
+
+    private static List<Symbol> DisposablesIn(State state, Value value) =>
+        [
+            .. NewOwnersIn(state, value),
+            .. state.CopiesIn(value).Where(copy => state.ObligationOf(copy) is { Layout.IsLease: true }),
+        ];
 
     private static bool MayKeepOrEmpty(PathRun path, UnknownCall call, int argument)
     {

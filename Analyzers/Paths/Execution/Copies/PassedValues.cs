@@ -54,7 +54,7 @@ internal static class PassedValues
     }
 
     /// <summary>Gives the values to a recipient, with all that they lead to or are copied from.</summary>
-    public static void Note(PathRun path, IEnumerable<Value> values, Recipient recipient)
+    public static void Note(PathRun path, IEnumerable<Value> values, Recipient recipient, bool onlyForCharges = false)
     {
         var state = path.State;
         if (path.Explorer.Options.Amounts is null)
@@ -65,9 +65,9 @@ internal static class PassedValues
             && Charges.SourcesOf(state, rest).Intersect(given).Any()
         );
         foreach (
-            var value in given
-                .Concat(charges)
-                .Where(value => value.Role != InputRole.This && state[value].Recipient != Recipient.Storage)
+            var value in (onlyForCharges ? charges : given.Concat(charges)).Where(value =>
+                value.Role != InputRole.This && state[value].Recipient != Recipient.Storage
+            )
         )
             state.Heap[value] = state[value] with { Recipient = recipient };
     }

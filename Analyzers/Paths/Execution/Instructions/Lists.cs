@@ -261,7 +261,7 @@ internal static class Lists
             && list.CarriesBytes()
             && list.Type?.Element?.Has(TypeTraits.HoldsCopies) == true
             && state.IsOpen(copy)
-            && state[copy].Obligation is not { Origin.Source.HoldsOwner: true }
+            && state[copy].Obligation is not ({ Origin.Source.HoldsOwner: true } or { Layout.IsLease: true })
         )
             path.Abandon([copy], path.DoubtHere(Remedy.Recount.For("its entries are changed")));
         if (added is not null)

@@ -26,7 +26,7 @@ internal static class ChannelReaders
         if (!MayBeRead(parameter, context) || context.Callees.Lower(worker!) is not { } lowered)
             return null;
         var elements = context.Flows.Of(lowered.Body, new FlowStart.Parameter(parameter.ArgumentIndex()));
-        var layout = context.Layouts.OfField(parameter.Type, Portion.None, isMutable: false, isInferred: false);
+        var layout = context.Layouts.OfField(parameter.Type, Portion.None, isMutable: false, inferred: null);
         var source = new Acquisition(
             AcquisitionKind.Field,
             SourceSite.Of(parameter)!,

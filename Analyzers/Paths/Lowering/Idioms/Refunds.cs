@@ -71,17 +71,12 @@ internal sealed class Refunds(LoweringContext context)
     private static IEnumerable<IMethodSymbol> MethodsOf(INamedTypeSymbol budget) =>
         budget.GetMembers().OfType<IMethodSymbol>().Where(method => method.MethodKind == MethodKind.Ordinary);
 
-    private static IEnumerable<IParameterSymbol> NumbersOf(IMethodSymbol method) =>
-        method.Parameters.Where(parameter =>
-            NumericTypes.IsNumeric(parameter.Type) && parameter.RefKind == RefKind.None
-        );
-
     /// <summary>How the budget counts. A charge that is refused takes its own addition back, so only its first change to a field tells.</summary>
     private List<Change> AdditionsOf(INamedTypeSymbol budget) =>
         [
             new(null, IsSubtracted: false),
             .. from method in MethodsOf(budget)
-            from number in NumbersOf(method)
+            from number in NumberChange.NumbersOf(method)
             where context.Contracts.For(method).Parameter(number.Ordinal).Reports is not null
             from same in ChangesBy(number).GroupBy(change => change.Field, SymbolEqualityComparer.Default)
             select same.First(),
@@ -122,7 +117,7 @@ internal sealed class Refunds(LoweringContext context)
         [
             .. from method in MethodsOf(budget)
             where context.Contracts.For(method) == MemberContract.None
-            from number in NumbersOf(method)
+            from number in NumberChange.NumbersOf(method)
             let changes = ChangesBy(number).ToList()
             let undone = changes.FindAll(change =>
                 additions.Contains(change with { IsSubtracted = !change.IsSubtracted })
@@ -137,53 +132,23 @@ internal sealed class Refunds(LoweringContext context)
 
     /// <summary>The fields and traces to which a method adds its parameter, or from which it subtracts that.</summary>
     private IEnumerable<Change> ChangesBy(IParameterSymbol parameter) =>
-        MemberOperations
-            .Of((IMethodSymbol)parameter.ContainingSymbol, context)
-            .OfType<IParameterReferenceOperation>()
-            .Where(use => SymbolFacts.Same(use.Parameter, parameter))
-            .Select(use => ChangeAround(use, isSubtracted: false))
+        NumberChange
+            .In(parameter, MemberOperations.Of((IMethodSymbol)parameter.ContainingSymbol, context))
+            .Select(change =>
+                change.Target
+                    is IParameterSymbol
+                    {
+                        ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.Constructor } callee
+                    } passed
+                    ? InTrace(context.Contracts.For(callee).Parameter(passed.Ordinal), change.IsSubtracted)
+                    : new(change.Target, change.IsSubtracted)
+            )
             .OfType<Change>();
 
-    private Change? ChangeAround(IOperation amount, bool isSubtracted) =>
-        amount.Parent switch
-        {
-            IConversionOperation converted => ChangeAround(converted, isSubtracted),
-            IUnaryOperation { OperatorKind: UnaryOperatorKind.Minus } negated => ChangeAround(negated, !isSubtracted),
-            ICompoundAssignmentOperation update when update.Value == amount => ChangeOf(
-                update.Target,
-                update.OperatorKind,
-                isSubtracted
-            ),
-            IBinaryOperation sum when sum.RightOperand == amount && IsAssignedTo(sum, sum.LeftOperand) => ChangeOf(
-                sum.LeftOperand,
-                sum.OperatorKind,
-                isSubtracted
-            ),
-            IArgumentOperation
-            {
-                Parent: IInvocationOperation { TargetMethod: { Name: "Add", ContainingType.Name: "Interlocked" } } call
-            } => ChangeOf(call.Arguments[0].Value, BinaryOperatorKind.Add, isSubtracted),
-            IArgumentOperation { Parent: IInvocationOperation call, Parameter.Ordinal: var ordinal } => context
-                .Contracts.For(call.TargetMethod)
-                .Parameter(ordinal) switch
-            {
-                { Reports: not null } => new(null, isSubtracted),
-                { Releases: true } => new(null, !isSubtracted),
-                _ => null,
-            },
-            _ => null,
-        };
-
-    /// <summary>As in <c>_used = Math.Max(0, _used - bytes)</c>.</summary>
-    private static bool IsAssignedTo(IOperation value, IOperation target) =>
-        value.Parent is ISimpleAssignmentOperation assignment
-            ? SymbolFacts.Same(MemberOperations.MemberOf(assignment.Target), MemberOperations.MemberOf(target))
-            : value.Parent is { } outer && IsAssignedTo(outer, target);
-
-    private static Change? ChangeOf(IOperation target, BinaryOperatorKind kind, bool isSubtracted) =>
-        kind is BinaryOperatorKind.Add or BinaryOperatorKind.Subtract && MemberOperations.MemberOf(target) is { } field
-            ? new(field, isSubtracted != (kind == BinaryOperatorKind.Subtract))
-            : null;
+    private static Change? InTrace(MemoryMarks parameter, bool isSubtracted) =>
+        parameter.Reports is not null ? new(null, isSubtracted)
+        : parameter.Releases ? new(null, !isSubtracted)
+        : null;
 
     /// <summary>The field is null for an annotated trace.</summary>
     private sealed record Change(ISymbol? Field, bool IsSubtracted);
