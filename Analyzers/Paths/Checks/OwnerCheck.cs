@@ -13,8 +13,8 @@ internal sealed class OwnerCheck : Check
     /// <summary>The owned fields whose content had all its obligations met on some path.</summary>
     public HashSet<Acquisition> Emptied { get; } = [];
 
-    /// <summary>The owned fields that some path leaves with a lease which another field has too.</summary>
-    public HashSet<Acquisition> Sharing { get; } = [];
+    /// <summary>The owned fields in which some path leaves an element without a lease of its own. It has none, or another field has it too.</summary>
+    public HashSet<Acquisition> WithoutOwnLease { get; } = [];
 
     /// <summary>A history has put a copy into an owned field.</summary>
     public bool HasFilledOwner { get; private set; }
@@ -99,7 +99,8 @@ internal sealed class OwnerCheck : Check
             case Boundary.Kept or Boundary.KeptOrEmptied or Boundary.KeptOrEnded:
                 Value[] owners = [.. values, path.State.Statics];
                 Escapes.EscapeBehaviors(path, owners, new(null, Escapes.RunsLater), onlyWithCopies: true);
-                Sharing.UnionWith(FieldsThatShareLease(path.State, values[0]));
+                WithoutOwnLease.UnionWith(FieldsThatShareLease(path.State, values[0]));
+                WithoutOwnLease.UnionWith(FieldsWithEmptyCarrier(path.State, values[0]));
                 Array.ForEach(owners, owner => CheckKept(path, owner, boundary, _ => true));
                 if (!path.State.IsDisposed && !path.IsOver)
                     Array.ForEach(owners, owner => DoubtEmptiedElements(path, owner));
@@ -134,6 +135,14 @@ internal sealed class OwnerCheck : Check
         where fields.Count() > 1
         from field in fields
         select field;
+
+    private static IEnumerable<Acquisition> FieldsWithEmptyCarrier(State state, Value owner) =>
+        from entry in state[owner].Fields
+        where entry.Field.Owned?.Layout is ListLayout { HasLease: true }
+        from carrier in state.Contents(entry.Value).Where(Owners.IsNew)
+        from part in state[carrier].Fields
+        where part.Field.Owned?.Layout is CopyLayout { IsLease: true } && state.IsNull(part.Value)
+        select entry.Field.Owned!;
 
     /// <summary>A new owner goes into an existing or disposable object, by a field that is not owned.</summary>
     private static void LeaveNewOwners(PathRun path, Value value, Store store, Field? field)

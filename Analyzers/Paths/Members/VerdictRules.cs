@@ -34,7 +34,7 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             verdict =>
                 ("the callee that adds its size shows the loss", IsShownByCallee(verdict, check) ? null : verdict),
             verdict => ("the field may be empty between calls", InScratchField(verdict)),
-            verdict => ("another field may have the same lease", InSharingField(verdict)),
+            verdict => ("an element of the field may have no lease of its own", WithoutOwnLease(verdict)),
             verdict =>
                 (
                     "such a fault counts only if a constructor, up to three calls and the disposal lead to it",
@@ -104,15 +104,15 @@ internal sealed class VerdictRules(MemberChecks members, List<MemberCheck> check
             ? verdict.DependingOnOwner()
             : verdict;
 
-    /// <summary>An index and a queue may both have a lease, and either may release it.</summary>
-    private Verdict InSharingField(Verdict verdict) =>
+    /// <summary>An index and a queue may both have a lease, and either may release it. A pool has emptied carriers.</summary>
+    private Verdict WithoutOwnLease(Verdict verdict) =>
         verdict
             is {
                 Doubt: null,
                 Example.Kind: ViolationKind.Unreleased or ViolationKind.NotDisposed,
                 Origin.Source: { IsInferred: true } field
             }
-        && checks.SelectMany(check => check.Outcome.Runs).Any(run => run.Checks.Owners.Sharing.Contains(field))
+        && checks.SelectMany(check => check.Outcome.Runs).Any(run => run.Checks.Owners.WithoutOwnLease.Contains(field))
             ? verdict.DependingOnOwner()
             : verdict;
 

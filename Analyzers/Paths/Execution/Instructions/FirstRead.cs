@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Ir;
 
@@ -81,12 +82,15 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
 
         var isPreset = _field.Kind == FieldKind.Preset;
         var isFree = _content.Unread != Unread.Default && !isPreset && !DescribesCopies && !WasTestedBefore;
+
+        // An input can be on either side of any constant, except for one such as DateTime.MaxValue.
+        var isExtreme = isPreset && MemberNames.LastPart(_field.Name) is "MinValue" or "MaxValue";
         return DoubtOfParent is not null || isFree
             ? DoubtOfParent
             : new(
                 path.Site,
                 Remedy.TestOnce.For($"the value of {_field.Words} is not tracked"),
-                isPreset ? DoubtKind.Constant : DoubtKind.NotModeled
+                isPreset && !isExtreme ? DoubtKind.Constant : DoubtKind.NotModeled
             );
     }
 
