@@ -95,6 +95,20 @@ public sealed class WrapTests
     }
 
     [Fact]
+    public async Task CopyOfAStream_FailsAtItsReads()
+    {
+        string[] methods = await MethodsThatFailAsync(async run =>
+        {
+            using var copy = new MemoryStream();
+            run.Wrap<Stream>(new MemoryStream([1, 2])).CopyTo(copy);
+            await run.Wrap<Stream>(new MemoryStream([3])).CopyToAsync(copy);
+            Assert.Equal([1, 2, 3], copy.ToArray());
+        });
+
+        Assert.Equal(["Stream.Read", "Stream.ReadAsync"], methods);
+    }
+
+    [Fact]
     public async Task AfterItsRun_AWrappedObjectNeverFails()
     {
         List<Func<int>> kept = [];

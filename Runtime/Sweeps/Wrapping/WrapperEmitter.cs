@@ -71,7 +71,11 @@ internal static class WrapperEmitter
     private static bool IsForwarded(MethodInfo method) =>
         method is { IsVirtual: true, IsFinal: false, Name: not "Finalize" }
         && method.DeclaringType != typeof(object)
-        && (method.IsAbstract || !(method.IsAssembly || method.IsFamilyAndAssembly));
+        && (method.IsAbstract || !(method.IsAssembly || method.IsFamilyAndAssembly || RepeatsReads(method)));
+
+    // The base class's own loop runs on the stand-in, so that a read in the middle can fail.
+    private static bool RepeatsReads(MethodInfo method) =>
+        method is { Name: "CopyTo" or "CopyToAsync", DeclaringType.Namespace: "System.IO" or "System.IO.Pipelines" };
 
     private static IEnumerable<Type> TypesIn(MethodInfo method) =>
         [method.DeclaringType!, method.ReturnType, .. method.GetParameters().Select(one => one.ParameterType)];
