@@ -27,6 +27,8 @@ public sealed class OptionsTests : HostTest
     [InlineData("MetricsMaxSeries=8", "MetricsMaxSeries")]
     [InlineData("StallAge=00:00:00", "StallAge")]
     [InlineData("TraceLimit=512M", "MemTrace:TraceLimit: '512M'")]
+    [InlineData("TraceLimit=65535", "MemTrace:TraceLimit is '65535', but must be written with a unit")]
+    [InlineData("ProcessLimit=512", "MemTrace:ProcessLimit")]
     [InlineData("TraceLimit=0GB", "MemTrace:TraceLimit")]
     [InlineData("ProcessLimit=120%", "MemTrace:ProcessLimit: '120%'")]
     [InlineData("Source=9", "Source")]
@@ -41,6 +43,7 @@ public sealed class OptionsTests : HostTest
 
     [Theory]
     [InlineData("TraceLimit=512MiB", 512L << 20, 512L << 20)]
+    [InlineData("TraceLimit=65536", 65_536, 65_536)]
     [InlineData("TraceLimit=1KB LimitBytes=5", 1000, 1000)]
     [InlineData("TraceLimit=1KB ProcessLimit=2TB", 1000, 2_000_000_000_000)]
     [InlineData("LimitBytes=5 ProcessLimit=1TiB Source=GarbageCollector", 5, 1L << 40)]

@@ -67,10 +67,38 @@ public sealed class PageAccessTests : HostTest
         {
             app.MapMemTrace("/anonymous").AllowAnonymous();
             app.MapMemTrace("/policy").RequireAuthorization(policy => policy.RequireAssertion(_ => true));
-            app.MapGroup("/group").AllowAnonymous().MapMemTrace("/page");
+            app.MapGroup("/group").AllowAnonymous().MapMemTrace("/page").AllowAnonymous();
         });
 
         Assert.Equal(HttpStatusCode.OK, (await GetAsync(path, "Caller", Remote)).Status);
+    }
+
+    [Theory]
+    [InlineData("/public/page/json")]
+    [InlineData("/customers/page/json")]
+    public async Task RuleOfARouteGroup_DoesNotOpenThePage(string path)
+    {
+        Builder.Services.AddAuthorization();
+        await StartWithAsync(app =>
+        {
+            app.MapGroup("/public").AllowAnonymous().MapMemTrace("/page");
+            app.MapGroup("/customers")
+                .RequireAuthorization(policy => policy.RequireAssertion(_ => true))
+                .MapMemTrace("/page");
+        });
+
+        Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(path, "Caller", Remote)).Status);
+    }
+
+    [Fact]
+    public async Task PublicRouteGroup_DoesNotSwitchOffThePagesAuthorization()
+    {
+        Builder.Services.AddAuthorization().AddAuthentication().AddBearerToken();
+        await StartWithAsync(app =>
+            app.MapGroup("/public").AllowAnonymous().MapMemTrace("/page").RequireAuthorization()
+        );
+
+        Assert.Equal(HttpStatusCode.Unauthorized, (await GetAsync("/public/page/json", "Caller", Remote)).Status);
     }
 
     [Theory]

@@ -4,6 +4,9 @@ namespace MemTrace.Hosting;
 
 internal sealed class MemTraceOptionsValidator : IValidateOptions<MemTraceOptions>
 {
+    // Below this, a number without a unit was meant as megabytes, and would refuse every request.
+    private const int MinBytesWithoutUnit = 65_536;
+
     public ValidateOptionsResult Validate(string? name, MemTraceOptions options)
     {
         var result = new ValidateOptionsResultBuilder();
@@ -42,9 +45,15 @@ internal sealed class MemTraceOptionsValidator : IValidateOptions<MemTraceOption
 
         void RequireSize(string key, string? value)
         {
+            if (value is null)
+                return;
+
             try
             {
-                Require(value is null || MemorySize.Parse(value) > 0, key, value, "positive");
+                long bytes = MemorySize.Parse(value);
+                bool hasUnit = value.Any(static character => character == '%' || char.IsLetter(character));
+                Require(bytes > 0, key, value, "positive");
+                Require(hasUnit || bytes >= MinBytesWithoutUnit, key, value, "written with a unit, such as MiB or B");
             }
             catch (FormatException exception)
             {

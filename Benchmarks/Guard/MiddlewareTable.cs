@@ -1,5 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace MemTrace.Benchmarks;
@@ -9,6 +11,14 @@ internal static class MiddlewareTable
 {
     private const int Calls = 20_000_000;
     private const int Pairs = 5;
+
+    private static readonly RouteEndpoint s_endpoint = new(
+        static _ => Task.CompletedTask,
+        RoutePatternFactory.Parse("/work"),
+        order: 0,
+        metadata: null,
+        displayName: null
+    );
 
     public static void Print()
     {
@@ -39,7 +49,8 @@ internal static class MiddlewareTable
 
     private static (double Nanoseconds, long Bytes) Measure(RequestDelegate pipeline)
     {
-        var context = new DefaultHttpContext();
+        var context = new DefaultHttpContext { Request = { Headers = { Host = "localhost" } } };
+        context.SetEndpoint(s_endpoint);
         (TimeSpan cpu, long allocated) = (Environment.CpuUsage.TotalTime, GC.GetAllocatedBytesForCurrentThread());
         for (int call = 0; call < Calls; call++)
             pipeline(context);

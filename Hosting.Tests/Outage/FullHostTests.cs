@@ -1,28 +1,11 @@
-using System.IO.Pipelines;
 using System.Net;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace MemTrace.Hosting.Tests;
 
 public sealed class FullHostTests : SimulatedHostTest
 {
-    [Fact]
-    public async Task EndpointThatKeepsNothing_IsServed_AndOneThatKeepsIsRefused()
-    {
-        await StartGuardedAsync();
-        Fill(percent: 80);
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync("/keep"));
-        Fill(percent: 91);
-
-        for (int request = 0; request < 50; request++)
-            Assert.Equal(
-                (HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable),
-                (await StatusAsync("/read"), await StatusAsync("/keep"))
-            );
-
-        Assert.Equal(50, Pressure.Rejections);
-    }
-
     [Theory]
     [InlineData("POST", 30_000, "POST", 100)]
     [InlineData("POST", 1000, "POST", 100)]
@@ -37,12 +20,11 @@ public sealed class FullHostTests : SimulatedHostTest
     )
     {
         await StartGuardedAsync(app => app.Map("/queue", (bool keeps) => Allocate(keeps)));
-        Fill(percent: 80);
-        for (int request = 0; request < 2; request++)
-            await SendAsync(producerMethod, producerBytes, keeps: true);
+        await SendAsync(consumerMethod, consumerBytes, keeps: false);
         Fill(percent: 91);
+        await SendAsync(producerMethod, producerBytes, keeps: true);
 
-        for (int request = 0; request < 50; request++)
+        for (int request = 0; request < 5; request++)
             Assert.Equal(
                 (HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable),
                 (
@@ -60,43 +42,42 @@ public sealed class FullHostTests : SimulatedHostTest
         }
     }
 
-    [Theory]
-    [InlineData(100, HttpStatusCode.OK)]
-    [InlineData(100_000, HttpStatusCode.ServiceUnavailable)]
-    public async Task BodyWithoutALength_IsServedWhole_IfItIsShort(int length, HttpStatusCode status)
+    [Fact]
+    public async Task BodyWithoutALength_IsLeftToItsEndpoint()
     {
-        await StartGuardedAsync(app =>
-            app.MapPost("/echo", context => context.Request.Body.CopyToAsync(context.Response.Body))
-        );
+        await StartGuardedAsync(app => app.MapPost("/echo", context =>
+            {
+                context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = 200_000;
+                return context.Request.Body.CopyToAsync(context.Response.Body);
+            }));
         Fill(percent: 91);
-        string text = new('x', length);
+        string text = new('x', 20_000);
 
         using HttpResponseMessage response = await Http.PostAsJsonAsync("/echo", text, Token);
 
-        string expected = status == HttpStatusCode.OK ? $"\"{text}\"" : "";
-        Assert.Equal((status, expected), (response.StatusCode, await response.Content.ReadAsStringAsync(Token)));
+        Assert.Equal($"\"{text}\"", await response.Content.ReadAsStringAsync(Token));
     }
 
-    [Fact]
-    public async Task SlowBody_HasNoSize()
+    [Theory]
+    [InlineData("/keep")]
+    [InlineData("/keep", "/missing", "/missing")]
+    public async Task Health_FailsAfterHalfAMinuteOfRefusals_AndRecoversWithThem(params string[] paths)
     {
-        var context = new DefaultHttpContext { Request = { Body = new Pipe().Reader.AsStream() } };
-        Task<long?> bytes = RequestInput.MeasureShortBodyAsync(context, Time);
+        await StartAsync("CheckInterval=01:00:00", app =>
+        {
+            app.UseStatusCodePagesWithReExecute("/status").UseRouting().UseMemTrace();
+            app.MapGet("/status", () => "Sorry");
+            app.MapGet("/keep", () => Allocate(keeps: true));
+        });
+        await StatusAsync("/keep");
+        await StatusAsync("/status");
+        await StatusAsync("/missing");
+        Fill(percent: 91);
+        await FloodAsync();
 
-        Time.Advance(seconds: 1);
-
-        Assert.Null(await bytes);
-    }
-
-    [Fact]
-    public async Task Health_FailsAfterHalfAMinuteOfRefusals_UntilThereIsRoom()
-    {
-        await StartGuardedAsync();
-        Fill(percent: 95);
-
-        Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 29, "/read"));
-        Assert.Equal(HealthStatus.Unhealthy, await HealthAfterAsync(seconds: 2, "/read"));
-        Assert.Equal(HealthStatus.Unhealthy, await HealthAfterAsync(seconds: 600));
+        Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 29, paths));
+        Assert.Equal(HealthStatus.Unhealthy, await HealthAfterAsync(seconds: 2, paths));
+        Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 5));
         Fill(percent: 50);
         Assert.Equal(HealthStatus.Healthy, await HealthAfterAsync(seconds: 1));
     }
@@ -105,26 +86,87 @@ public sealed class FullHostTests : SimulatedHostTest
     public async Task Health_PassesWhileMostRequestsAreServed_HoweverManyWereServedBefore()
     {
         await StartGuardedAsync();
-        Fill(percent: 80);
         await StatusAsync("/keep");
+        await StatusAsync("/read");
         Fill(percent: 91);
 
-        Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 90, "/read", "/read", "/keep"));
+        Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 40, "/read", "/read", "/keep"));
         Assert.Equal(HealthStatus.Unhealthy, await HealthAfterAsync(seconds: 30, "/keep"));
     }
 
-    [Fact, LongTest, OwnProcess]
-    public async Task FailedAllocation_DegradesHealthForAWhile_AndBarsItsEndpoint()
+    [Theory]
+    [InlineData("/at-once")]
+    [InlineData("/later")]
+    public async Task FailedAllocationBesideRoom_DegradesHealthForAWhile_AndRefusesNothing(string path)
     {
-        await StartGuardedAsync(app => app.MapGet("/double", () => new long[int.MaxValue].Length));
-        Fill(percent: 80);
+        await StartGuardedAsync(app =>
+        {
+            app.MapGet("/at-once", () => new long[int.MaxValue].Length);
+            app.MapGet("/later", () => Task.Run(() => new long[int.MaxValue].Length));
+        });
 
-        Assert.Equal(HttpStatusCode.InternalServerError, await StatusAsync("/double"));
+        for (int request = 0; request < 2; request++)
+            Assert.Equal(HttpStatusCode.InternalServerError, await StatusAsync(path));
 
         Assert.Equal(HealthStatus.Degraded, await HealthAfterAsync(seconds: 29));
         Assert.Equal(HealthStatus.Healthy, await HealthAfterAsync(seconds: 1));
+    }
+
+    [Fact]
+    public async Task CheckThatRunsOutOfMemory_IsNoFailure_AndIsNotLogged()
+    {
+        await StartGuardedAsync();
+        PressureMonitor monitor = App.Services.GetRequiredService<PressureMonitor>();
+        var logger = new GuardedLogger(App.Services.GetRequiredService<ILoggerFactory>());
+        int checks = 0;
+        Heap.ReadFailure = new InsufficientMemoryException();
+
+        using (new JobThread("test", logger, (Check, TimeSpan.FromMilliseconds(1))))
+            await UntilAsync(() => Volatile.Read(ref checks) > 2);
+
+        Assert.Null(monitor.Failure);
+        Assert.DoesNotContain(App.Services.GetFakeLogCollector().GetSnapshot(), line => line.Category == "MemTrace");
+
+        void Check()
+        {
+            Interlocked.Increment(ref checks);
+            monitor.Check();
+        }
+    }
+
+    [Fact]
+    public async Task PausedEndpoint_ShowsOnThePage_OnlyWhileItIsRefused()
+    {
+        await StartGuardedAsync();
         Fill(percent: 91);
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusAsync("/double"));
+        await FloodAsync();
+
+        // The heap now lacks the room for a reading of the holders.
+        Heap.WorkingBytes = LimitBytes;
+        Assert.True((bool)(await ReportAsync())["refusals"]!["isCurrent"]!);
+
+        Time.Advance(seconds: 5);
+
+        Assert.False((bool)(await ReportAsync())["refusals"]!["isCurrent"]!);
+    }
+
+    [Theory]
+    [InlineData("/login?ReturnUrl=%2Fdebug%2Fmemory", true)]
+    [InlineData("/login?ReturnUrl=%2Fread&empty", false)]
+    [InlineData("/login", false)]
+    public async Task RefusedLoginForThePage_SaysWhatItNeeds(string path, bool hasAdvice)
+    {
+        await StartGuardedAsync(app => app.MapGet("/login", () => "form"), "TraceLimit=1KB");
+        Root.Add(2000);
+        Pressure.Check();
+
+        using HttpResponseMessage response = await Http.GetAsync(path, Token);
+
+        string text = await response.Content.ReadAsStringAsync(Token);
+        Assert.Equal(
+            (HttpStatusCode.ServiceUnavailable, hasAdvice),
+            (response.StatusCode, text.Contains("DisableRateLimiting()", StringComparison.Ordinal))
+        );
     }
 
     [Fact, LongTest, OwnProcess]
@@ -191,7 +233,9 @@ public sealed class FullHostTests : SimulatedHostTest
     public async Task Meter_CountsOnEveryThreadOfItsRequest_AndNoOtherWork()
     {
         const int Bytes = 1_000_000;
-        var meter = AllocationMeter.Start(ManagedHeap.Instance);
+        var endpoint = new EndpointState();
+        var meter = new AllocationMeter(ManagedHeap.Instance) { Endpoint = endpoint };
+        meter.Start();
         GC.KeepAlive(new byte[Bytes]);
         await Task.Run(() => GC.KeepAlive(new byte[Bytes]), Token);
         Task other;
@@ -199,10 +243,11 @@ public sealed class FullHostTests : SimulatedHostTest
             other = Task.Run(() => GC.KeepAlive(new byte[10 * Bytes]), Token);
         await other;
         GC.KeepAlive(new byte[Bytes]);
+        meter.Flush();
 
         // The thread that has ended a task may not have left its context yet.
-        await UntilAsync(() => meter.Stop().AllocatedBytes >= 3 * Bytes);
-        Assert.InRange(meter.Stop().AllocatedBytes, 3 * Bytes, 4 * Bytes);
+        await UntilAsync(() => endpoint.AllocatedBytes >= 3 * Bytes);
+        Assert.InRange(endpoint.AllocatedBytes, 3 * Bytes, 4 * Bytes);
     }
 
     // Each second has the requests, a check and a probe.

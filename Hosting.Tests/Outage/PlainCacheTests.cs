@@ -12,14 +12,15 @@ public sealed class PlainCacheTests : SimulatedHostTest
     private PlainCaches Caches => App.Services.GetRequiredService<PlainCaches>();
 
     [Fact]
-    public async Task FullHeap_CompactsTheContainersCache_ButTakesOnlyExpiredSessions()
+    public async Task FullHeap_TakesOnlyExpiredEntriesAndSessions()
     {
-        Builder.Services.AddMemoryCache().AddDistributedMemoryCache(options => options.Clock = _clock);
+        Builder.Services.AddMemoryCache(options => options.Clock = _clock);
+        Builder.Services.AddDistributedMemoryCache(options => options.Clock = _clock);
         await StartGuardedAsync();
         var cache = (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
         IDistributedCache sessions = App.Services.GetRequiredService<IDistributedCache>();
-        cache.Set("pinned", 0, new MemoryCacheEntryOptions { Priority = CacheItemPriority.NeverRemove });
-        cache.Set("page", 0);
+        cache.Set("old", 0, TimeSpan.FromSeconds(1));
+        cache.Set("new", 0, new MemoryCacheEntryOptions { Priority = CacheItemPriority.Low });
         sessions.Set("old", [1], new() { SlidingExpiration = TimeSpan.FromSeconds(1) });
         sessions.Set("new", [1], new() { SlidingExpiration = TimeSpan.FromHours(1) });
         _clock.UtcNow += TimeSpan.FromSeconds(2);
@@ -28,14 +29,14 @@ public sealed class PlainCacheTests : SimulatedHostTest
 
         // Only a session that has left stays away when the time runs back.
         _clock.UtcNow -= TimeSpan.FromSeconds(2);
-        Assert.Equal(["pinned"], cache.Keys);
+        Assert.Equal(["new"], cache.Keys);
         Assert.Equal((false, true), (sessions.Get("old") is not null, sessions.Get("new") is not null));
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task CacheOfAMiddleware_LosesOnlyItsExpiredEntries(bool isOutputCache)
+    public async Task CacheOfAMiddleware_LosesItsExpiredEntries(bool isOutputCache)
     {
         Builder.Services.AddOutputCache().AddResponseCaching();
         await StartGuardedAsync(app =>
@@ -50,25 +51,25 @@ public sealed class PlainCacheTests : SimulatedHostTest
         });
         await StatusAsync("/page");
 
-        Assert.False(Caches.Compact(share: 1));
         await UntilAsync(Caches.DropExpired);
     }
 
     [Fact]
-    public async Task CacheThatIsTooLargeToList_IsNotCompacted()
+    public async Task CacheThatIsTooLargeToList_IsLeftToItsOwnScan()
     {
-        Builder.Services.AddMemoryCache();
+        Builder.Services.AddMemoryCache(options => options.Clock = _clock);
         await StartGuardedAsync();
         IMemoryCache cache = App.Services.GetRequiredService<IMemoryCache>();
         for (int key = 0; key < 1000; key++)
-            cache.Set(key, key);
+            cache.Set(key, key, TimeSpan.FromSeconds(1));
+        _clock.UtcNow += TimeSpan.FromSeconds(2);
         Heap.Keep(LimitBytes - 20_000);
-        Assert.False(Caches.Compact(share: 1));
+        Assert.False(Caches.DropExpired());
 
         Heap.Drop(20_000);
         Heap.CollectByItself(isFull: true);
 
-        Assert.True(Caches.Compact(share: 1));
+        Assert.True(Caches.DropExpired());
     }
 
     [Fact]
@@ -93,18 +94,19 @@ public sealed class PlainCacheTests : SimulatedHostTest
     }
 
     [Fact, OwnProcess]
-    public async Task LimitOnTheServices_CompactsThePlainCache_InsteadOfRefusing()
+    public async Task LimitOnTheServices_DropsExpiredEntries_InsteadOfRefusing()
     {
-        Builder.Services.AddMemoryCache().AddSingleton(HostPlatform.Real);
+        Builder.Services.AddMemoryCache(options => options.Clock = _clock).AddSingleton(HostPlatform.Real);
         await StartGuardedAsync(settings: "WatchesServices=true TraceLimit=50MB");
         var cache = (MemoryCache)App.Services.GetRequiredService<IMemoryCache>();
         for (int key = 0; key < 60; key++)
-            cache.Set(key, new byte[1_000_000]);
+            cache.Set(key, new byte[1_000_000], TimeSpan.FromSeconds(key < 20 ? 100 : 1));
         Root.Measure();
+        _clock.UtcNow += TimeSpan.FromSeconds(2);
 
         await UntilAsync(() => Pressure.Check() != MemoryPressureLevel.High);
 
-        Assert.InRange(cache.Count, 5, 45);
+        Assert.Equal(20, cache.Count);
     }
 
     private sealed class Clock : ISystemClock

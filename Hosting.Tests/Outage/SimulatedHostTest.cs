@@ -43,6 +43,13 @@ public abstract class SimulatedHostTest : HostTest
         return response.StatusCode;
     }
 
+    /// <summary>Calls an endpoint that keeps memory, until it is paused.</summary>
+    protected async Task FloodAsync(string path = "/keep")
+    {
+        for (int request = 0; await StatusAsync(path) == HttpStatusCode.OK; request++)
+            Assert.InRange(request, 0, 2);
+    }
+
     /// <summary>Does the work of a request, which keeps 40 MB or drops 10 kB.</summary>
     protected void Allocate(bool keeps)
     {

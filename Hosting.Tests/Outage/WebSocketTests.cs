@@ -3,22 +3,21 @@ using System.Threading.Channels;
 
 namespace MemTrace.Hosting.Tests;
 
-/// <summary>The server echoes messages. It reads the next one only when the test lets it.</summary>
+/// <summary>The server echoes messages. It reads the next one only when the test lets it, and may keep memory before that.</summary>
 public sealed class WebSocketTests : SimulatedHostTest
 {
     private const WebSocketCloseStatus TryAgainLater = (WebSocketCloseStatus)1013;
 
-    private readonly Channel<bool> _reads = Channel.CreateUnbounded<bool>();
+    private readonly Channel<long> _reads = Channel.CreateUnbounded<long>();
     private readonly TaskCompletionSource<WebSocketCloseStatus?> _closed = new();
 
     [Theory]
     [InlineData("/arrays")]
     [InlineData("/memory")]
-    public async Task Read_WaitsForRoom(string path)
+    public async Task ReadOfAPausedEndpoint_WaitsForRoom(string path)
     {
         using ClientWebSocket client = await ConnectAsync(path);
-        Fill(percent: 91);
-        Task<WebSocketReceiveResult> echo = await SendAsync(client);
+        Task<WebSocketReceiveResult> echo = await FloodAsync(client);
         await UntilAsync(() => Time.HasTimer);
         Assert.False(echo.IsCompleted);
 
@@ -31,11 +30,10 @@ public sealed class WebSocketTests : SimulatedHostTest
     [Theory]
     [InlineData("/arrays")]
     [InlineData("/memory")]
-    public async Task AfterTenSecondsWithoutRoom_BothEndsSeeTryAgainLater(string path)
+    public async Task AfterTenSecondsOfAPause_BothEndsSeeTryAgainLater(string path)
     {
         using ClientWebSocket client = await ConnectAsync(path);
-        Fill(percent: 91);
-        Task<WebSocketReceiveResult> echo = await SendAsync(client);
+        Task<WebSocketReceiveResult> echo = await FloodAsync(client);
         await UntilAsync(() => Time.HasTimer);
 
         Time.Advance(seconds: 10);
@@ -44,20 +42,35 @@ public sealed class WebSocketTests : SimulatedHostTest
     }
 
     [Fact]
-    public async Task WithoutRoom_OnlyAnExemptSocketOpens_AndItNeverWaits()
+    public async Task FullHeap_ServesASocketThatKeepsNothing_BesideAPausedOne()
+    {
+        using ClientWebSocket flooding = await ConnectAsync("/memory");
+        (await OpenAsync("/idle")).Dispose();
+        _ = await FloodAsync(flooding);
+        await UntilAsync(() => Time.HasTimer);
+
+        using ClientWebSocket idle = await OpenAsync("/idle");
+        await idle.SendAsync(new byte[3], WebSocketMessageType.Binary, endOfMessage: true, Token);
+
+        Assert.Equal(3, (await idle.ReceiveAsync(new byte[10], Token)).Count);
+        await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync("/memory"));
+    }
+
+    [Fact]
+    public async Task ExemptSocket_NeverWaits()
     {
         using ClientWebSocket client = await ConnectAsync("/exempt");
-        Fill(percent: 91);
 
-        Assert.Equal(3, (await await SendAsync(client)).Count);
-        await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync("/memory"));
+        Assert.Equal(3, (await await FloodAsync(client)).Count);
     }
 
     [Fact]
     public void ContextOfAHandshake_IsTheRealOne_ButForItsSockets()
     {
         var real = new DefaultHttpContext { RequestServices = Builder.Services.BuildServiceProvider() };
-        var paced = new PacedContext(real, new MemoryPressure(new ProcessMemoryUsage()).Admission, Time)
+        var pressure = new MemoryPressure(new ProcessMemoryUsage());
+        var reads = new ReadAdmission(new(pressure), default, new(Heap), new(pressure, new(Heap, Time)));
+        var paced = new PacedContext(real, reads, Time)
         {
             User = new(),
             Items = new Dictionary<object, object?>(),
@@ -71,10 +84,18 @@ public sealed class WebSocketTests : SimulatedHostTest
         );
     }
 
-    private async Task<Task<WebSocketReceiveResult>> SendAsync(ClientWebSocket client)
+    // The first read in a full heap makes the guard measure the socket. It returns the echo of the second.
+    private async Task<Task<WebSocketReceiveResult>> FloodAsync(ClientWebSocket client)
+    {
+        Fill(percent: 91);
+        await await SendAsync(client);
+        return await SendAsync(client, keptBytes: LimitBytes / 20);
+    }
+
+    private async Task<Task<WebSocketReceiveResult>> SendAsync(ClientWebSocket client, long keptBytes = 0)
     {
         await client.SendAsync(new byte[3], WebSocketMessageType.Binary, endOfMessage: true, Token);
-        _reads.Writer.TryWrite(true);
+        _reads.Writer.TryWrite(keptBytes);
         return client.ReceiveAsync(new byte[10], Token);
     }
 
@@ -85,6 +106,12 @@ public sealed class WebSocketTests : SimulatedHostTest
             app.UseWebSockets();
             app.Map("/arrays", context => EchoAsync(context, EchoArrayAsync));
             app.Map("/memory", context => EchoAsync(context, EchoMemoryAsync));
+            app.Map("/idle", async context =>
+            {
+                using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
+                await EchoMemoryAsync(socket, new byte[10]);
+                await socket.CloseAsync(WebSocketCloseStatus.NormalClosure, null, default);
+            });
             app.Map("/exempt", context => EchoAsync(context, EchoMemoryAsync)).DisableRateLimiting();
         });
         return await OpenAsync(path);
@@ -103,7 +130,9 @@ public sealed class WebSocketTests : SimulatedHostTest
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
         do
         {
-            await _reads.Reader.ReadAsync(context.RequestAborted);
+            long keptBytes = await _reads.Reader.ReadAsync(context.RequestAborted);
+            Heap.Keep(keptBytes);
+            Heap.AllocatedByThread += keptBytes;
         } while (await echo(socket, new byte[10]));
 
         await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, default);

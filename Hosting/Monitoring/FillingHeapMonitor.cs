@@ -1,23 +1,16 @@
-using Microsoft.Extensions.Options;
-
 namespace MemTrace.Hosting;
 
 /// <summary>Logs the holders once when the live heap passes two thirds of its limit. Not thread-safe.</summary>
 /// <remarks>What fills a heap without requests causes no refusal, and later there may be no room for a reading.</remarks>
-internal sealed class FillingHeapMonitor(
-    HostPlatform platform,
-    HolderLog holders,
-    IOptions<MemTraceOptions> options,
-    GuardedLogger logger
-)
+internal sealed class FillingHeapMonitor(MemoryPressure pressure, HolderLog holders, GuardedLogger logger)
 {
-    private readonly Collector _collector = new(platform.Heap, platform.ReadClock, options.Value.RequestsCollections);
+    private readonly Collector _collector = pressure.Collector;
     private readonly CollectionPause _pause = new();
     private bool _hasLogged;
 
     public void LogOnce()
     {
-        IHeap heap = platform.Heap;
+        IHeap heap = _collector.Heap;
         if (_hasLogged || !IsFilling(heap.Read()))
             return;
 
@@ -38,11 +31,11 @@ internal sealed class FillingHeapMonitor(
 
     private bool TryCollect()
     {
-        long startedAt = platform.ReadClock();
+        long startedAt = _collector.Clock();
         if (!_pause.IsOver(startedAt, isUrgent: false) || !_collector.TryCollect(CollectionKind.Background))
             return false;
 
-        _pause.Begin(startedAt, platform.ReadClock());
+        _pause.Begin(startedAt, _collector.Clock());
         return true;
     }
 }

@@ -58,7 +58,7 @@ internal sealed class PressureMonitor
     /// <summary>Why the last check failed, or null.</summary>
     public Exception? Failure => _failure;
 
-    /// <summary>Not thread-safe.</summary>
+    /// <summary>A check that runs out of memory is no failure of the source, and throws. Not thread-safe.</summary>
     public void Check()
     {
         try
@@ -66,7 +66,7 @@ internal sealed class PressureMonitor
             Pressure.Check();
             _failure = null;
         }
-        catch (Exception exception)
+        catch (Exception exception) when (!exception.IsOutOfMemory)
         {
             // A source or a cache that keeps failing must neither stop the host nor flood its log.
             if (_failure is null)

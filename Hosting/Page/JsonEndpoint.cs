@@ -78,12 +78,15 @@ internal sealed class JsonEndpoint(
             return null;
 
         Usage usage = limit.Read();
-        bool isFull = limit.Marks.LevelOf(usage) == MemoryPressureLevel.High;
+
+        // A full heap refuses nothing by itself, and its figure can be that of garbage.
+        bool isPaced = limit.IsPaced || limit is { Kind: MemoryMeasureKind.Heap, IsEnforced: true };
+        bool refusesAll = !isPaced && limit.Marks.LevelOf(usage) == MemoryPressureLevel.High;
         return new(
             admission.Refusals,
             new(limit.Kind, usage.KeptBytes, LimitOrNull(usage.LimitBytes)),
             age.TotalSeconds,
-            IsCurrent: isFull || age < options.Value.StallAge
+            IsCurrent: refusesAll || age < options.Value.StallAge
         );
     }
 

@@ -144,7 +144,7 @@ public sealed class AdmissionTests : HostTest
         try
         {
             await File.WriteAllTextAsync(Path.Combine(group.FullName, "memory.max"), "1000", Token);
-            await File.WriteAllTextAsync(Path.Combine(group.FullName, "memory.current"), "960", Token);
+            await File.WriteAllTextAsync(Path.Combine(group.FullName, "memory.current"), "980", Token);
             Builder.Services.AddSingleton(new CgroupMemoryUsage(group.FullName));
             await StartAsync("RequestsCollections=false", Map);
 

@@ -10,28 +10,29 @@ public sealed class OutageBrowserTests : SimulatedHostTest
     private const int PhoneWidth = 360;
 
     [Theory]
-    [InlineData("", "managed heap, which has 1.9 GB of 2.0 GB")]
-    [InlineData("TraceLimit=100B", "trace, which has 101 B of 100 B")]
-    public async Task Refusals_HaveABannerWithTheirLimit_UntilThereIsRoom(string settings, string limit)
+    [InlineData("", "managed heap, which has 1.9 GB of 2.0 GB", 2)]
+    [InlineData("TraceLimit=100B", "trace, which has 101 B of 100 B", 60)]
+    public async Task Refusals_HaveABannerWithTheirLimit_WhileTheyGoOn(string settings, string limit, int seconds)
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
         await StartGuardedAsync(settings: settings);
         using MemoryReservation held = await Root.ReserveAsync(1, Token);
         Root.Add(100);
-        Fill(percent: settings is "" ? 95 : 10);
-        for (int request = 0; request < 30; request++)
-            await StatusAsync("/read");
-        Time.Advance(seconds: 60);
+        Fill(percent: settings is "" ? 93 : 10);
+        await FloodAsync();
+        for (int request = 1; request < 30; request++)
+            await StatusAsync("/keep");
+        Time.Advance(seconds);
 
         DrivenPage page = await OpenAsync(browser);
 
         Assert.Equal(
-            $"Requests are refused at the limit of the {limit}. 30 refusals so far, the last 60 s ago.",
+            $"Requests are refused at the limit of the {limit}. 30 refusals so far, the last {seconds} s ago.",
             await page.TextAsync("#refusals")
         );
         Assert.DoesNotContain("0 refused", await page.TextAsync("#figures"), StringComparison.Ordinal);
         Root.Subtract(100);
-        Fill(percent: 10);
+        Time.Advance(60 - seconds);
         await page.PollAsync();
         Assert.Equal("", await page.TextAsync("#refusals"));
         Assert.Contains("Refused30last 60 s ago", await page.TextAsync("#figures"), StringComparison.Ordinal);

@@ -95,6 +95,7 @@ public sealed class CgroupTests : IDisposable
 
     [Theory]
     [InlineData(false, "active_file 500", "", 900)]
+    [InlineData(false, "slab_reclaimable 500", "slab_reclaimable 200", 700)]
     [InlineData(false, "active_file 500", "active_file 200", 700)]
     [InlineData(false, "active_file 500\nfile_dirty 100\nfile_writeback 20\nfile_mapped 3", "", 777)]
     [InlineData(true, "total_active_file 500\ntotal_dirty 100\ntotal_writeback 20\ntotal_mapped_file 3", "", 777)]

@@ -49,12 +49,28 @@ public sealed class ContainerTests : IDisposable
     [InlineData(960, "", true)]
     [InlineData(940, "", false)]
     [InlineData(1000, "active_file 500", false)]
+    [InlineData(1000, "slab_reclaimable 500", false)]
+    [InlineData(1000, "slab_unreclaimable 500", true)]
     [InlineData(1000, "active_file 500\nfile_dirty 480", true)]
-    public void ContainerBesideAnySource_RefusesNearItsLimit_ButNotForPageCache(long used, string stat, bool refuses)
+    public void ContainerBesideAnySource_RefusesNearItsLimit_ButNotForTheKernelsCaches(
+        long used,
+        string stat,
+        bool refuses
+    )
     {
         File.WriteAllText(Path.Combine(_group.FullName, "memory.stat"), stat);
 
         Assert.Equal(refuses, Beside(Container(used, limit: 1000), new()).MustReject(0));
+    }
+
+    [Theory]
+    [InlineData(960, true)]
+    [InlineData(975, false)]
+    public void FullContainer_LetsAHostPaceItsEndpoints_UntilItIsNearlyAtItsLimit(long used, bool isPaced)
+    {
+        Admission admission = Beside(Container(used, limit: 1000), new()).Admission;
+
+        Assert.Equal((false, isPaced), (admission.HasRoom(), admission.LacksOnlyPacedRoom()));
     }
 
     [Fact]

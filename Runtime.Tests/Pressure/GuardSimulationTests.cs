@@ -25,25 +25,4 @@ public sealed class GuardSimulationTests
         // Servers that never reach their limit would show nothing.
         Assert.InRange(Math.Min(refusing, evicting), seeds / 2, seeds);
     }
-
-    [Fact]
-    public void FullHost_KeepsAtMostItsShare_AndServesWhatKeepsNothing()
-    {
-        (int seeds, int unspent, long served, long refused) = (LongTests.Scale(400), 0, 0, 0);
-        for (int seed = 0; seed < seeds; seed++)
-        {
-            var host = new ReserveSimulation(seed);
-            Exception? failure = Record.Exception(() => host.Run(seconds: 120));
-            Assert.True(failure is null, $"Seed {seed}: {failure}");
-            unspent += host.MayBeSpent ? 0 : 1;
-            (served, refused) = (served + host.Harmless.Served, refused + host.Harmless.Refused);
-        }
-
-        // With a spent share, the promise of service would show nothing.
-        TestContext.Current.TestOutputHelper!.WriteLine(
-            $"{unspent} of {seeds} unspent, {served} served, {refused} refused"
-        );
-        Assert.InRange(unspent, seeds / 4, seeds);
-        Assert.InRange(refused, 0, served / 2);
-    }
 }

@@ -7,102 +7,83 @@ public sealed class PlainCacheTests
 {
     private const long MB = 1_000_000;
 
-    private SimulatedHost _host = new();
+    private readonly SimulatedHeap _heap = new(128 * MB);
+    private readonly MemoryTrace _root = new("app");
+    private long _now;
 
     [Fact]
-    public void ExpiredEntries_GoFirst_AndSpareTheOthers()
+    public void ExpiredEntries_GoFirst_AndSpareTheCountedCaches()
     {
-        Caches caches = Register(expiredBytes: 40 * MB, liveBytes: 40 * MB, otherBytes: 38 * MB);
-        var counted = new HeapCache(_host.Root, _host.Heap);
+        (MemoryPressure pressure, Caches caches) = Register(expiredBytes: 40 * MB, otherBytes: 78 * MB);
+        var counted = new HeapCache(_root, _heap);
         counted.Add(MB);
-        _host.Pressure.Register(counted);
+        pressure.Register(counted);
 
-        Assert.False(_host.Pressure.MustReject(0));
-        Assert.Equal((0, 40 * MB, MB), (caches.ExpiredBytes, caches.LiveBytes, counted.EvictableBytes));
-    }
-
-    [Theory]
-    [InlineData(110)]
-    [InlineData(10)]
-    public void Cache_IsCompacted_UntilThereIsRoom(int megabytes)
-    {
-        Caches caches = Register(expiredBytes: 0, megabytes * MB, otherBytes: (118 - megabytes) * MB);
-
-        Assert.False(_host.Pressure.MustReject(0));
-        Assert.InRange(caches.LiveBytes, megabytes * MB / 4, megabytes * MB * 9 / 10);
+        Assert.False(pressure.MustReject(0));
+        Assert.Equal((0, MB), (caches.ExpiredBytes, counted.EvictableBytes));
     }
 
     [Fact]
-    public void CacheThatFreesLittle_IsSparedForEverLonger()
+    public void SearchThatFreesTooLittle_IsRepeatedTwiceASecondAtMost()
     {
-        Caches caches = Register(expiredBytes: 0, liveBytes: 100_000, otherBytes: 118 * MB);
+        (MemoryPressure pressure, Caches caches) = Register(expiredBytes: 0, otherBytes: 118 * MB);
 
-        for (; _host.Now < 60_000; _host.Now += 100)
-            Assert.True(_host.Pressure.MustReject(0));
+        for (; _now < 10_000; _now += 100)
+            Assert.True(pressure.MustReject(0));
 
-        Assert.Equal(5, caches.Compactions);
+        Assert.Equal(20, caches.Searches);
     }
 
     [Fact]
-    public void Garbage_OrALargeRequest_CostsNoEntry()
+    public void Garbage_OrALargeRequest_CausesNoSearch()
     {
-        Caches caches = Register(expiredBytes: 0, liveBytes: 50 * MB, otherBytes: 68 * MB);
-        _host.Heap.Drop(60 * MB);
+        (MemoryPressure pressure, Caches caches) = Register(expiredBytes: 0, otherBytes: 118 * MB);
+        _heap.Drop(60 * MB);
 
-        Assert.Equal((false, true), (_host.Pressure.MustReject(0), _host.Pressure.MustReject(100 * MB)));
-        Assert.Equal(0, caches.Compactions);
+        Assert.Equal((false, true), (pressure.MustReject(0), pressure.MustReject(100 * MB)));
+        Assert.Equal(0, caches.Searches);
     }
 
     [Fact]
-    public void WithoutCollections_OnlyExpiredEntriesGo()
+    public void WithoutCollections_ExpiredEntriesStillGo()
     {
-        _host = new(new() { RequestsCollections = false });
-        Caches caches = Register(expiredBytes: MB, liveBytes: 117 * MB, otherBytes: 0);
+        (MemoryPressure pressure, Caches caches) = Register(MB, 117 * MB, new() { RequestsCollections = false });
 
-        _host.Pressure.Check();
+        pressure.Check();
 
-        Assert.Equal((0, 0), (caches.ExpiredBytes, caches.Compactions));
+        Assert.Equal(0, caches.ExpiredBytes);
     }
 
     [Fact]
     public void LimitOnACount_DoesNotSeeThem()
     {
-        Caches caches = Register(expiredBytes: MB, liveBytes: MB, otherBytes: 0);
-        _host.Root.LimitBytes = 100;
-        _host.Root.Add(101);
+        (MemoryPressure pressure, Caches caches) = Register(expiredBytes: MB, otherBytes: 0);
+        _root.LimitBytes = 100;
+        _root.Add(101);
 
-        Assert.True(_host.Pressure.MustReject(0));
-        Assert.Equal((MB, 0), (caches.ExpiredBytes, caches.Compactions));
+        Assert.True(pressure.MustReject(0));
+        Assert.Equal(MB, caches.ExpiredBytes);
     }
 
-    private Caches Register(long expiredBytes, long liveBytes, long otherBytes)
+    private (MemoryPressure, Caches) Register(long expiredBytes, long otherBytes, MemoryPressureOptions? options = null)
     {
-        var caches = new Caches(_host.Heap) { ExpiredBytes = expiredBytes, LiveBytes = liveBytes };
-        _host.Heap.Keep(expiredBytes + liveBytes + otherBytes);
-        _host.Heap.CollectByItself(isFull: true);
-        _host.Pressure.Register(caches);
-        return caches;
+        var pressure = new MemoryPressure(new TraceMemoryUsage(_root), options, _heap, () => _now);
+        var caches = new Caches(_heap) { ExpiredBytes = expiredBytes };
+        _heap.Keep(expiredBytes + otherBytes);
+        _heap.CollectByItself(isFull: true);
+        pressure.Register(caches);
+        return (pressure, caches);
     }
 
     private sealed class Caches(SimulatedHeap heap) : IPlainCaches
     {
         public long ExpiredBytes { get; set; }
 
-        public long LiveBytes { get; set; }
-
-        public int Compactions { get; private set; }
+        public int Searches { get; private set; }
 
         public bool DropExpired()
         {
-            (long bytes, ExpiredBytes) = (ExpiredBytes, 0);
-            heap.Drop(bytes);
-            return bytes > 0;
-        }
-
-        public bool Compact(double share)
-        {
-            long bytes = (long)(share * LiveBytes);
-            (LiveBytes, Compactions) = (LiveBytes - bytes, Compactions + 1);
+            (long bytes, ExpiredBytes, Searches) = (ExpiredBytes, 0, Searches + 1);
             heap.Drop(bytes);
             return bytes > 0;
         }

@@ -1,8 +1,11 @@
+using System.Collections.Concurrent;
+
 namespace MemTrace.Tests.Support;
 
 /// <summary>A heap that is only numbers, with a young and an old generation. One thread at a time may use it.</summary>
 internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 {
+    private readonly ConcurrentDictionary<int, long> _byThread = [];
     private long _youngLive;
     private long _youngGarbage;
     private long _oldLive;
@@ -14,7 +17,11 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
 
     public long AllocatedBytes { get; private set; }
 
-    public long AllocatedByThread { get; set; }
+    public long AllocatedByThread
+    {
+        get => _byThread.GetValueOrDefault(Environment.CurrentManagedThreadId);
+        set => _byThread[Environment.CurrentManagedThreadId] = value;
+    }
 
     public long Collections { get; private set; }
 
@@ -25,8 +32,6 @@ internal sealed class SimulatedHeap(long limitBytes = long.MaxValue / 2) : IHeap
     public bool PrefersLowLatency { get; set; }
 
     public long WorkingBytes { get; set; }
-
-    public bool IsBeingRead { get; set; }
 
     public long ReadingBytes { get; set; }
 

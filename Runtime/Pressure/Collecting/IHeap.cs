@@ -24,10 +24,7 @@ internal interface IHeap
     /// <summary>The room that the collector and a first reading of the holders need, however low the limit is.</summary>
     long WorkingBytes { get; }
 
-    /// <summary>Whether a reading of holders runs. Its tables are alive until it ends.</summary>
-    bool IsBeingRead { get; }
-
-    /// <summary>What the running readings have allocated for those tables.</summary>
+    /// <summary>What the running readings of holders have allocated for their tables.</summary>
     long ReadingBytes { get; }
 
     /// <summary>About how much the readings have kept to describe types.</summary>

@@ -9,6 +9,7 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     private volatile Moment _moment = new(StartedAt: -Allowance.MomentMilliseconds, DeclaredBytes: 0, UsedBytes: 0);
 
     private volatile bool _isShort;
+    private volatile bool _isPaced;
 
     public MemoryMeasureKind Kind => kind;
 
@@ -23,6 +24,9 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
 
     /// <summary>Whether it is enforced, and its last reading has left no room.</summary>
     public bool IsShort => _isShort;
+
+    /// <summary>Whether it is short, but a host still serves the endpoints that do not grow the heap.</summary>
+    public bool IsPaced => _isPaced;
 
     /// <summary>Whether its usage includes caches that nothing counts.</summary>
     public virtual bool SeesPlainCaches => ShowsEvictedBytes;
@@ -77,6 +81,7 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
     {
         long room = Saturating.Add(usage.RoomBytes, -heldBytes);
         _isShort = IsEnforced && room < 0;
+        _isPaced = _isShort && !IsAboutToEndTheProcess(usage);
         Allowance.Renew(
             spent,
             RestsOnACount ? new(Math.Max(room, MinAllocatedBetweenCounts), room) : new(room, long.MaxValue)
@@ -97,6 +102,9 @@ internal abstract class Limit(MemoryMeasureKind kind, IHeap heap)
         ChooseCollections(demand, isAfterEviction: true);
 
     protected abstract Usage ReadUsage();
+
+    /// <summary>A full heap only throws an exception, which fails one request.</summary>
+    protected virtual bool IsAboutToEndTheProcess(Usage usage) => false;
 
     /// <summary>Brings the count up to date, before declared sizes are forgotten.</summary>
     protected virtual void RefreshCount() { }

@@ -6,6 +6,7 @@ internal sealed class SourceLimit(IMemoryUsageSource source, long? optionBytes, 
 {
     // The kernel ends a process at the limit, and native memory can grow between two readings.
     private const double ContainerCeilingShare = 0.95;
+    private const double ContainerStopShare = 0.97;
 
     private volatile Result _last = new(new MemoryUsage(0), Failure: null);
 
@@ -37,6 +38,9 @@ internal sealed class SourceLimit(IMemoryUsageSource source, long? optionBytes, 
                 HasGarbage = ShowsEvictedBytes,
             };
     }
+
+    protected override bool IsAboutToEndTheProcess(Usage usage) =>
+        usage.UsedBytes > Usage.ShareOf(usage.LimitBytes, ContainerStopShare);
 
     private static MemoryMeasureKind KindOf(IMemoryUsageSource source) =>
         source switch

@@ -9,17 +9,12 @@ internal sealed class WatchSampler(MemoryTrace root, GaugeSampler gauges, Readin
     // With the share of the gauges, a tree then takes 10% of a core.
     private const int HurriedCorePercent = 9;
 
-    private static int s_readings;
-
     // Null until the first watch.
     private volatile HeapGrowth? _growth;
     private volatile bool _hasLimitingNode;
 
     // New tables for each reading would cause collections just while it holds all owners, so that none would ever die.
     private WeakReference? _idleTables;
-
-    /// <summary>Whether a reading of any tree runs.</summary>
-    public static bool IsAnyReading => Volatile.Read(ref s_readings) > 0;
 
     // A limit admits requests by the last reading, so that must be recent.
     public override int CorePercent =>
@@ -64,19 +59,6 @@ internal sealed class WatchSampler(MemoryTrace root, GaugeSampler gauges, Readin
     }
 
     protected override Sample[] TakeSamples(Reading<object?> reading)
-    {
-        Interlocked.Increment(ref s_readings);
-        try
-        {
-            return Walk(reading);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref s_readings);
-        }
-    }
-
-    private Sample[] Walk(Reading<object?> reading)
     {
         reading.Start = _growth?.Mark();
         Tables tables = Interlocked.Exchange(ref _idleTables, null)?.Target as Tables ?? new Tables(new(), new());

@@ -1,0 +1,132 @@
+namespace MemTrace.Hosting;
+
+/// <summary>Pauses the endpoints that drive the live heap to a new high, during one <see cref="MemTrace.Shortage"/>. Thread-safe.</summary>
+/// <remarks>
+/// No request keeps more than it has allocated, and that is all that the pacer knows. So it can pause the wrong endpoint.
+/// The heap then goes on growing, and the next guess leaves that one out.
+/// </remarks>
+internal sealed class Pacer(Shortage shortage, Collector collector)
+{
+    // An endpoint must have allocated this part of a growth to be a suspect.
+    private const int GrowthToSuspectRatio = 8;
+
+    // After so many new highs in a row without a suspect, other work than requests fills the heap.
+    private const int UnexplainedHighsOfOtherWork = 3;
+    private const int OtherWorkMilliseconds = 30_000;
+
+    private readonly Lock _lock = new();
+    private readonly LiveHeapProbe _probe = new(collector);
+    private readonly Dictionary<RequestGroup, EndpointState> _endpoints = [];
+
+    // The first calls of all routes share this, or each of a thousand routes would get a try.
+    private readonly EndpointState _firstCalls = new();
+
+    private long _allocatedAtSettlement = collector.Heap.AllocatedBytes;
+    private long _lastPauseEndsAt = long.MinValue;
+    private long _otherWorkGrowsUntil = long.MinValue;
+    private int _unexplainedHighs;
+
+    public Shortage Shortage => shortage;
+
+    /// <returns>Null if the request must be refused.</returns>
+    public PacedRequest? TryBegin(RequestGroup group)
+    {
+        lock (_lock)
+        {
+            if (_probe.Probe() is { } growth)
+                Settle(growth);
+
+            bool isFirstCall = !group.Route.WasCalled;
+            EndpointState gate = isFirstCall ? _firstCalls : GetOrAdd(group);
+            long now = collector.Clock();
+            bool needsTurn = gate.IsReturning || (isFirstCall && now < _lastPauseEndsAt);
+            if (now < gate.ResumesAt || (needsTurn && !TryTakeTurn(gate, now)))
+                return null;
+
+            EndpointState endpoint = GetOrAdd(group);
+            endpoint.IsNew |= isFirstCall;
+            group.Route.WasCalled = true;
+            return new(this, endpoint, needsTurn ? gate : null);
+        }
+    }
+
+    public void NoteOutOfMemory(EndpointState endpoint)
+    {
+        lock (_lock)
+            Pause(endpoint, keptBytes: 0);
+    }
+
+    private EndpointState GetOrAdd(RequestGroup group) =>
+        _endpoints.TryGetValue(group, out EndpointState? endpoint) ? endpoint : _endpoints[group] = new();
+
+    // Each of these requests follows the result of the one before it.
+    private bool TryTakeTurn(EndpointState gate, long now)
+    {
+        if (_probe.AwaitsFullCollection || !gate.TryTakeTurn(now))
+            return false;
+
+        _probe.Hurry();
+        return true;
+    }
+
+    private void Settle(long growth)
+    {
+        if (growth > 0)
+            Explain(growth);
+        foreach (EndpointState endpoint in _endpoints.Values)
+            endpoint.ResetAllocated();
+        _allocatedAtSettlement = collector.Heap.AllocatedBytes;
+    }
+
+    private void Explain(long growth)
+    {
+        long byRequests = _endpoints.Values.Sum(static endpoint => endpoint.AllocatedBytes);
+        long byOtherWork = collector.Heap.AllocatedBytes - _allocatedAtSettlement - byRequests;
+        _unexplainedHighs = byRequests < growth / GrowthToSuspectRatio ? _unexplainedHighs + 1 : 0;
+        bool isOfOtherWork = collector.Clock() < _otherWorkGrowsUntil && byOtherWork >= growth;
+        if (_unexplainedHighs >= UnexplainedHighsOfOtherWork)
+            ResumeAll();
+        else if (_unexplainedHighs == 0 && !isOfOtherWork)
+            PauseSuspects(growth);
+    }
+
+    // Pauses do not help then, and one may hold back the consumer of what that work produces.
+    private void ResumeAll()
+    {
+        foreach (EndpointState endpoint in _endpoints.Values.Append(_firstCalls))
+            endpoint.Resume();
+        (_lastPauseEndsAt, _otherWorkGrowsUntil) = (long.MinValue, collector.Clock() + OtherWorkMilliseconds);
+    }
+
+    // Growth ends only when the right endpoint is paused, so the one that was paused last is the first suspect.
+    private void PauseSuspects(long growth)
+    {
+        long mostBytes = _endpoints.Values.Max(static endpoint => endpoint.AllocatedBytes);
+        IEnumerable<EndpointState> suspects = _endpoints
+            .Values.Where(endpoint => endpoint.AllocatedBytes > Math.Min(growth, mostBytes) / GrowthToSuspectRatio)
+            .OrderByDescending(static endpoint => (endpoint.PausedAt, endpoint.AllocatedBytes));
+        long explainedBytes = 0;
+        foreach (EndpointState suspect in suspects)
+        {
+            Pause(suspect, keptBytes: Math.Min(growth, suspect.AllocatedBytes));
+            explainedBytes += suspect.AllocatedBytes;
+            if (explainedBytes >= growth / 2)
+                break;
+        }
+    }
+
+    private void Pause(EndpointState endpoint, long keptBytes)
+    {
+        (long steps, long now) = (Math.Max(1, keptBytes / _probe.StepBytes), collector.Clock());
+        if (endpoint.IsNew)
+            _firstCalls.Pause(steps, now);
+        endpoint.Pause(steps, now);
+        _lastPauseEndsAt = Math.Max(_lastPauseEndsAt, Math.Max(endpoint.ResumesAt, _firstCalls.ResumesAt));
+    }
+}
+
+/// <summary>A request that a <see cref="Hosting.Pacer"/> has admitted.</summary>
+/// <param name="Pacer">That pacer.</param>
+/// <param name="Endpoint">Takes what the request allocates.</param>
+/// <param name="Turn">Null unless it keeps other requests out. End that turn with the request.</param>
+internal readonly record struct PacedRequest(Pacer Pacer, EndpointState Endpoint, EndpointState? Turn);
