@@ -1,38 +1,41 @@
+using System.Net;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace MemTrace.Benchmarks;
 
-/// <summary>What the middleware adds to an admitted request, in this process and without a server.</summary>
+/// <summary>What the middleware adds to an admitted request. It is called in a loop, with the context of a routed request of Kestrel.</summary>
 internal static class MiddlewareTable
 {
     private const int Calls = 20_000_000;
     private const int Pairs = 5;
 
-    private static readonly RouteEndpoint s_endpoint = new(
-        static _ => Task.CompletedTask,
-        RoutePatternFactory.Parse("/work"),
-        order: 0,
-        metadata: null,
-        displayName: null
-    );
-
-    public static void Print()
+    public static async Task PrintAsync()
     {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
-        using ServiceProvider services = builder.Services.AddMemTrace().BuildServiceProvider();
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        builder.Services.AddRoutingCore().AddMemTrace();
+        await using WebApplication app = builder.Build();
+        app.MapGet("/", (HttpContext context) => Print(app.Services, context));
+        await app.StartAsync();
+
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        await client.GetStringAsync(new Uri(app.Urls.Single()));
+    }
+
+    private static void Print(IServiceProvider services, HttpContext context)
+    {
         RequestDelegate plain = Complete(new ApplicationBuilder(services));
         RequestDelegate guarded = Complete(new ApplicationBuilder(services).UseMemTrace());
-        Measure(guarded);
+        Measure(guarded, context);
 
         (double Nanoseconds, long Bytes)[] added =
         [
             .. Enumerable
                 .Range(0, Pairs)
-                .Select(_ => (Plain: Measure(plain), Guarded: Measure(guarded)))
+                .Select(_ => (Plain: Measure(plain, context), Guarded: Measure(guarded, context)))
                 .Select(pair => (pair.Guarded.Nanoseconds - pair.Plain.Nanoseconds, pair.Guarded.Bytes))
                 .Order(),
         ];
@@ -47,10 +50,8 @@ internal static class MiddlewareTable
         return app.Build();
     }
 
-    private static (double Nanoseconds, long Bytes) Measure(RequestDelegate pipeline)
+    private static (double Nanoseconds, long Bytes) Measure(RequestDelegate pipeline, HttpContext context)
     {
-        var context = new DefaultHttpContext { Request = { Headers = { Host = "localhost" } } };
-        context.SetEndpoint(s_endpoint);
         (TimeSpan cpu, long allocated) = (Environment.CpuUsage.TotalTime, GC.GetAllocatedBytesForCurrentThread());
         for (int call = 0; call < Calls; call++)
             pipeline(context);

@@ -6,7 +6,7 @@ switch (args)
         bool hasSurvived = await FloodTable.PrintAsync([]);
         bool hasServed = await HealthyTable.PrintAsync([]);
         await CacheTable.PrintAsync();
-        MiddlewareTable.Print();
+        await MiddlewareTable.PrintAsync();
         return hasSurvived && hasServed ? 0 : 1;
     case ["floods", .. string[] stores]:
         return await FloodTable.PrintAsync(stores) ? 0 : 1;
@@ -16,7 +16,7 @@ switch (args)
         await CacheTable.PrintAsync();
         return 0;
     case ["middleware"]:
-        MiddlewareTable.Print();
+        await MiddlewareTable.PrintAsync();
         return 0;
     case [Server.Command, string isGuarded]:
         await Server.RunAsync(bool.Parse(isGuarded));

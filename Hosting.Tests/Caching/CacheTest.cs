@@ -30,7 +30,7 @@ public abstract class CacheTest : IDisposable
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Does the timer's work until the condition holds. Urgent walks run on the thread pool meanwhile.</summary>
+    /// <summary>Does the timer's work until the condition holds.</summary>
     protected void TickUntil(Func<bool> condition)
     {
         long deadline = Environment.TickCount64 + 60_000;

@@ -105,7 +105,6 @@ public sealed class SharingTests : CacheTest
 
         Cache.Set("ascending", items);
         Cache.Set("descending", Enumerable.Reverse(items).ToList());
-        TickUntil(() => Root.TotalBytes < 14_000_000);
 
         Assert.InRange(Root.TotalBytes, 10_000_000, 14_000_000);
     }

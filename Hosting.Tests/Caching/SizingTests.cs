@@ -160,13 +160,13 @@ public sealed class SizingTests : CacheTest
     }
 
     [Fact]
-    public void LargeArray_IsSampled_AndWhatItsElementsShareCountsOnce()
+    public void LargeArrayOfStructs_CountsWhatItsElementsShareOnce()
     {
         long before = GC.GetAllocatedBytesForCurrentThread();
         byte[] common = new byte[5_000_000];
-        var rows = new (byte[], byte[])[600_000];
+        var rows = new (byte[], byte[])[60_000];
         for (int row = 0; row < rows.Length; row++)
-            rows[row] = (common, new byte[row / 10_000]);
+            rows[row] = (common, new byte[row / 1000]);
         double allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
         Assert.InRange(BytesOf(rows) / allocated, 0.97, 1.03);
@@ -177,13 +177,12 @@ public sealed class SizingTests : CacheTest
     public void EndlessChain_IsCutOff_AndLogged()
     {
         object[] chain = [];
-        for (int link = 0; link < 600_000; link++)
+        for (int link = 0; link < 1_010_000; link++)
             chain = [chain];
 
         Cache.Set("key", chain);
-        TickUntil(() => Root.TotalBytes > 1_000_000);
 
-        Assert.InRange(Root.TotalBytes, 15_000_000, 17_000_000);
+        Assert.InRange(Root.TotalBytes, 32_000_000, 32_001_000);
         Assert.Equal(["SizeUnknown"], LoggedEvents);
     }
 

@@ -45,7 +45,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         var shapes = new TypeShapeCache(new ServiceTypes(registration.Services), platform.CanCompile);
         var singletons = new Singletons(services, registration, shapes);
         var sizer = new EntrySizer(shapes, singletons, tracing.Value.SizeOf, Trace, logger);
-        _charger = new EntryCharger(Trace, Ledger, _store, sizer, shapes, logger);
+        _charger = new EntryCharger(Ledger, _store, sizer, shapes);
         Writer = new EntryWriter(this, _store, sizer, _charger, pressure);
         registration.Cache = this;
         pressure.Register(this);
@@ -102,7 +102,7 @@ internal sealed class TracedMemoryCache : MemoryCache, IMemoryCache, IEvictable
         }
     }
 
-    /// <summary>Counts what writes have left to the timer: late results, large and growing values, and lost entries.</summary>
+    /// <summary>Counts what writes have left to the timer: late results, growing values, and lost entries.</summary>
     public void CountChanges()
     {
         _charger.CatchUpOnTimer();

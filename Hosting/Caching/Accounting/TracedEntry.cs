@@ -38,11 +38,6 @@ internal sealed class TracedEntry(ICacheEntry entry, TracedMemoryCache cache) : 
     /// <summary>Whether the entry has a list of callbacks. To ask the entry would create one, and a task for its removal.</summary>
     public bool HasCallbacks { get; set; }
 
-    /// <summary>Whether its value has had a long walk, whose result no short one should replace with a guess.</summary>
-    public bool HadLongWalk { get; set; }
-
-    public bool AwaitsLongWalk { get; set; }
-
     /// <summary>Whether it is in the queue of <see cref="ReadValues"/>.</summary>
     public bool AwaitsWalkAfterRead { get; set; }
 

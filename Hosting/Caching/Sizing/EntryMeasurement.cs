@@ -6,14 +6,14 @@ namespace MemTrace.Hosting;
 /// <param name="Overcharged">Other entries, with the bytes that they count as their own and that have turned out to be shared.</param>
 /// <param name="Sampler">The sampler of the value's type, if the value can change its size.</param>
 /// <param name="Steps">The work that it took.</param>
-/// <param name="Confidence">Whether a long walk must follow.</param>
 /// <param name="UnclearService">The type of a service in the value, of which it is unknown how much the cache keeps alive.</param>
+/// <param name="HasRunOutOfMemory">Whether the walk has failed, and must be repeated.</param>
 internal readonly record struct EntryMeasurement(
     EntryCost Cost,
     object? Unfinished = null,
     Dictionary<TracedEntry, long>? Overcharged = null,
     DriftSampler? Sampler = null,
-    int Steps = 0,
-    Confidence Confidence = Confidence.Final,
-    Type? UnclearService = null
+    long Steps = 0,
+    Type? UnclearService = null,
+    bool HasRunOutOfMemory = false
 );

@@ -3,18 +3,26 @@ using System.Runtime.InteropServices;
 namespace MemTrace.Hosting;
 
 /// <summary>Sums the objects that an entry reaches through fields. It runs none of their code. Reusable, but not thread-safe.</summary>
-/// <remarks>Other threads may change the objects meanwhile: each reference is read once, and the length of an array is fixed.</remarks>
+/// <remarks>
+/// Other threads may change the objects meanwhile: each reference is read once, and the length of an array is fixed.
+/// It has the readers and marks of a <see cref="HeapWalker"/>, but not its attempts: a void one would leave wrong records of shared objects.
+/// </remarks>
 internal sealed class ObjectWalk : IReferenceVisitor
 {
     // The memory of an idle walk is not counted.
-    private const int MaxReusedCapacity = 8192;
+    private const int MaxObjectsOfReusedWalk = 8192;
+
+    // Only the first objects of an array get a sighting. So many elements from all over it are read first.
+    private const int SpreadElements = 256;
+
+    // It bounds the recursion.
+    private const int MaxArrayDepth = 16;
 
     private readonly TypeShapeCache _shapes;
     private readonly Singletons _singletons;
-    private readonly ArraySampler _arrays;
     private readonly SharedObjectFinder _sharing;
-    private readonly WalkProgress _progress = new();
-    private readonly IdentitySet _visited = new();
+    private readonly WalkProgress _progress = new(ManagedHeap.Instance);
+    private readonly IdentityMarks _visited = new();
     private readonly List<(object Value, TypeShape Shape)> _work = [];
 
     private object? _key;
@@ -30,38 +38,42 @@ internal sealed class ObjectWalk : IReferenceVisitor
     )
     {
         (_shapes, _singletons) = (shapes, singletons);
-        _arrays = new(this, _progress);
         _sharing = new(this, _progress, sharedObjects, sightings);
     }
 
-    public bool IsWorthReusing => _visited.Capacity <= MaxReusedCapacity;
+    public bool IsWorthReusing => _progress.Objects <= MaxObjectsOfReusedWalk;
 
     /// <summary>The place of the next object that becomes pending.</summary>
     public int PendingCount => _work.Count;
 
-    public EntryMeasurement Measure(TracedEntry entry, object key, object? value, SizeSource source, WalkBudget budget)
+    public EntryMeasurement Measure(TracedEntry entry, object key, object? value, SizeSource source)
     {
-        _sharing.Begin(entry, key.GetHashCode());
-        Run(key, value, source, budget);
-        if (_sharing.NeedsSecondRun)
+        try
         {
-            Forget();
-            _sharing.BeginSecondRun();
-            Run(key, value, source, budget);
-        }
+            _sharing.Begin(entry, key.GetHashCode());
+            Run(key, value, source);
+            if (_sharing.NeedsSecondRun)
+            {
+                Forget();
+                _sharing.BeginSecondRun();
+                Run(key, value, source);
+            }
 
-        var result = new EntryMeasurement(
-            _sharing.TakeCost(firstShared: 0),
-            _unfinished,
-            _sharing.Overcharged,
-            _sharing.RootShape?.Sampler,
-            _progress.Steps,
-            _progress.Confidence,
-            _unclearService
-        );
-        Forget();
-        _sharing.End();
-        return result;
+            return new EntryMeasurement(
+                _sharing.TakeCost(firstShared: 0),
+                _unfinished,
+                _sharing.Overcharged,
+                _sharing.RootShape?.Sampler,
+                _progress.Steps,
+                _unclearService
+            );
+        }
+        finally
+        {
+            // Only this frees the handles of the marks.
+            Forget();
+            _sharing.End();
+        }
     }
 
     /// <summary>Takes a reference that a <see cref="ReferenceReader"/> has found.</summary>
@@ -70,7 +82,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
         if (value is null || value == _key || !_visited.Add(value))
             return;
 
-        _progress.Steps++;
+        _progress.CountObject();
         TypeShape shape = _shapes.Of(value);
         if (shape.Role != ServiceRole.Data && IsService(value, shape))
             return;
@@ -101,20 +113,40 @@ internal sealed class ObjectWalk : IReferenceVisitor
     /// <summary>Reads the pending objects from this place on, and all that they add.</summary>
     public void Drain(int first)
     {
-        for (int next = first; next < _work.Count; next++)
+        for (int next = first; next < _work.Count && _progress.TryGoOn(); next++)
         {
             (object value, TypeShape shape) = _work[next];
-            if (_progress.IsOutOfSteps)
-                _progress.NoteCutOff();
-            else if (shape.Reader is null)
+            if (shape.Reader is null)
                 _progress.Source = SizeSource.Incomplete;
             else if (shape.IsArray)
-                _arrays.Read((Array)value, shape.Reader);
+                ReadArray((Array)value, shape.Reader);
             else
                 shape.Reader(value, 0, this);
         }
 
         CollectionsMarshal.SetCount(_work, first);
+    }
+
+    private void ReadArray(Array array, ReferenceReader reader)
+    {
+        _progress.ArrayDepth++;
+        if (array.LongLength / SpreadElements is > 1 and long stride)
+            ReadElements(array, reader, stride);
+        ReadElements(array, reader, stride: 1);
+        _progress.ArrayDepth--;
+    }
+
+    // Each element is read to its end, which keeps the list of pending objects short.
+    private void ReadElements(Array array, ReferenceReader reader, long stride)
+    {
+        int firstWork = _work.Count;
+        for (long index = 0; index < array.LongLength && _progress.TryGoOn(); index += stride)
+        {
+            _progress.Steps++;
+            reader(array, (nint)index, this);
+            if (_progress.ArrayDepth <= MaxArrayDepth)
+                Drain(firstWork);
+        }
     }
 
     private bool IsService(object value, TypeShape shape)
@@ -140,10 +172,10 @@ internal sealed class ObjectWalk : IReferenceVisitor
         return _singletons.Contains(value);
     }
 
-    private void Run(object key, object? value, SizeSource source, WalkBudget budget)
+    private void Run(object key, object? value, SizeSource source)
     {
         _key = key;
-        _progress.Restart(source, budget);
+        _progress.Restart(source);
         Count(key, _shapes.Of(key));
         Drain(0);
         if (value is not null && value != key)

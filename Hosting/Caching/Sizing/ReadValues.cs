@@ -13,8 +13,8 @@ internal sealed class ReadValues(TypeShapeCache shapes)
 
     private readonly RemeasureQueue _queue = new(shapes);
 
-    // Negative after a long walk, which later ticks pay for.
-    private int _steps;
+    // Negative after the walk of a large value, which later ticks pay for.
+    private long _steps;
 
     public void Add(TracedEntry traced)
     {
@@ -32,7 +32,7 @@ internal sealed class ReadValues(TypeShapeCache shapes)
 
     /// <summary>Only the timer may call it.</summary>
     /// <param name="remeasure">Measures an entry, and returns the steps that it has taken.</param>
-    public void Tick(Func<TracedEntry, int> remeasure)
+    public void Tick(Func<TracedEntry, long> remeasure)
     {
         _queue.Advance(1);
         _steps = Math.Min(StepsPerTick, _steps + StepsPerTick);

@@ -49,9 +49,6 @@ internal sealed class SharedObjectFinder(
     /// <summary>Whether it has found an overlap too late for the items before it, which are shared too.</summary>
     public bool NeedsSecondRun => _run.Overlap.IsFound && progress.Steps > MaxSightingsInArrays;
 
-    // A shared object keeps its first size, so that must not be one which a long walk is about to correct.
-    private bool MayMakeRecords => progress.Confidence != Confidence.Doubtful;
-
     public void Begin(TracedEntry entry, int keyHash) => (_run.Entry, _run.KeyHash) = (entry, keyHash);
 
     /// <summary>Forgets the first run, but for what it has learned about other entries.</summary>
@@ -154,11 +151,8 @@ internal sealed class SharedObjectFinder(
     private void Hold(object value, TypeShape shape, SharedObject shared)
     {
         sharedObjects.NoteUse(value, shape, shared, _run.KeyHash);
-        if (shared.IsApplicationState)
-            return;
-
-        _shared.Add(shared);
-        progress.HeldBytes += shared.Cost.Bytes - SharedObject.OverheadBytes;
+        if (!shared.IsApplicationState)
+            _shared.Add(shared);
     }
 
     // Returns whether it has counted the object.
@@ -170,7 +164,7 @@ internal sealed class SharedObjectFinder(
             return true;
         }
 
-        if (FindOtherEntry(value, shape) is not { Entry: { } other, Depth: int depth } sighting)
+        if (FindOtherEntry(value, shape) is not { Entry: { } other, Depth: int depth })
             return false;
 
         // The other entry has also seen all that is inside a shared object. That alone is no reason to split the object.
@@ -179,12 +173,8 @@ internal sealed class SharedObjectFinder(
         if (!isSharedSeparately || wasSeenWithRoot || shape.IsUnfinished(value))
             return false;
 
-        if (Share(value, shape) is not { } shared)
-        {
-            // The long walk needs this sighting, which the objects behind it may have displaced.
-            sightings.Add(value, other, sighting.KeyHash, depth);
-        }
-        else if (depth == 0)
+        SharedObject shared = Share(value, shape);
+        if (depth == 0)
         {
             long bytes = shape.IsPersistentNode ? shared.ReachableBytes : shared.Cost.Bytes;
             CollectionsMarshal.GetValueRefOrAddDefault(_run.Overcharged ??= [], other, out _) += bytes;
@@ -199,14 +189,11 @@ internal sealed class SharedObjectFinder(
             ? sighting
             : new() { Entry = _run.Overlap.PresumedHolderOf(shape) };
 
-    private SharedObject? Share(object value, TypeShape shape)
+    private SharedObject Share(object value, TypeShape shape)
     {
         _run.SharedDepth++;
         Mark start = CountAtOnce(value, shape);
         _run.SharedDepth--;
-        if (!MayMakeRecords)
-            return null;
-
         SharedObject shared = sharedObjects.Add(value, shape, SplitOff(start));
         Hold(value, shape, shared);
         return shared;
@@ -218,7 +205,7 @@ internal sealed class SharedObjectFinder(
         _run.NodeDepth++;
         Mark start = CountAtOnce(node, shape);
         _run.NodeDepth--;
-        if (MayMakeRecords && progress.Bytes - start.Bytes >= MinBytesOfSubtree)
+        if (progress.Bytes - start.Bytes >= MinBytesOfSubtree)
             _shared.Add(sharedObjects.Add(node, shape, SplitOff(start)));
     }
 
