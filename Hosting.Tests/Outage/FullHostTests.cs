@@ -113,6 +113,22 @@ public sealed class FullHostTests : SimulatedHostTest
     }
 
     [Fact]
+    public async Task FailedAllocationThatALaterHandlerCatches_PausesItsEndpoint()
+    {
+        await StartGuardedAsync(app =>
+        {
+            app.UseExceptionHandler(handler => handler.Run(context => context.Response.WriteAsync("Sorry")));
+            app.MapGet("/double", () => new long[int.MaxValue].Length);
+        });
+        Fill(percent: 91);
+
+        Assert.Equal(
+            (HttpStatusCode.InternalServerError, HttpStatusCode.ServiceUnavailable),
+            (await StatusAsync("/double"), await StatusAsync("/double"))
+        );
+    }
+
+    [Fact]
     public async Task CheckThatRunsOutOfMemory_IsNoFailure_AndIsNotLogged()
     {
         await StartGuardedAsync();
@@ -200,33 +216,6 @@ public sealed class FullHostTests : SimulatedHostTest
                 .Where(line => line.Category == "MemTrace")
                 .Select(line => line.Id.Name);
         }
-    }
-
-    [Theory, LongTest, OwnProcess]
-    [InlineData(false, "HoldersUnknown LargestHolders")]
-    [InlineData(true, "LargestHolders")]
-    public async Task ReadingForTheLog_GivesUpBeforeItCausesRefusals_AndIsRepeatedInAFullHeap(
-        bool isRefusing,
-        string logged
-    )
-    {
-        Builder.Services.AddSingleton(Enumerable.Range(0, 200_000).Select(_ => new object()).ToList());
-        await StartGuardedAsync();
-        App.Services.GetRequiredService<List<object>>();
-        Fill(percent: 80);
-        Heap.Keep(Pressure.Admission.ReadSpareBytes() - 1000);
-        Heap.CollectByItself(isFull: true);
-        HolderLog log = App.Services.GetRequiredService<HolderLog>();
-
-        log.Request(isRefusing);
-        for (int check = 0; check < 10; check++)
-            log.LogIfRequested();
-        Fill(percent: 91);
-        for (int check = 0; check < 10; check++)
-            log.LogIfRequested();
-
-        IEnumerable<string?> events = App.Services.GetFakeLogCollector().GetSnapshot().Select(line => line.Id.Name);
-        Assert.Equal(logged.Split(' '), events.Where(name => name is "HoldersUnknown" or "LargestHolders"));
     }
 
     [Fact]

@@ -77,6 +77,25 @@ public sealed class PauseTests : IDisposable
     }
 
     [Fact]
+    public void FailuresOfOneBurst_CauseOneShortPause()
+    {
+        for (int request = 0; request < 10; request++)
+            _ = _host.SendAsync("keep", FailLaterAsync);
+        _host.Advance(100);
+        Assert.Equal(Refused, _host.Send("keep"));
+
+        _host.Advance(1000);
+
+        Assert.Equal(Served, _host.Send("keep"));
+
+        async Task FailLaterAsync()
+        {
+            await _host.DelayAsync(100);
+            _host.Allocate(keptBytes: LimitBytes);
+        }
+    }
+
+    [Fact]
     public void RoutesThatWereNeverCalled_ShareOnePause()
     {
         Assert.All(SendSlowly("first", "second"), request => Assert.False(request.IsCompleted));

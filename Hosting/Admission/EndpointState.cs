@@ -41,7 +41,9 @@ internal sealed class EndpointState
     /// <summary>The pause is longer for more growth, and doubles each time. So a leak slows down to a step in half a minute.</summary>
     public void Pause(long steps, long now)
     {
-        _doublings = now - ResumesAt > ForgetMilliseconds ? 0 : Math.Min(MaxDoublings, _doublings + 1);
+        // Requests that were admitted before a pause are no second offense.
+        if (now >= ResumesAt)
+            _doublings = now - ResumesAt > ForgetMilliseconds ? 0 : Math.Min(MaxDoublings, _doublings + 1);
         long length = Math.Min(MaxPauseMilliseconds, (PauseMillisecondsPerStep * steps) << _doublings);
         (PausedAt, ResumesAt) = (now, Math.Max(ResumesAt, now + length));
         (IsNew, _singleRequestsLeft) = (false, RequestsAfterPause);

@@ -23,7 +23,7 @@ internal sealed class FillingHeapMonitor(MemoryPressure pressure, HolderLog hold
         if (_hasLogged)
         {
             logger.HeapFilling(figures.LeftBytes, figures.LimitBytes);
-            holders.Request(isRefusing: false);
+            holders.Request();
         }
     }
 

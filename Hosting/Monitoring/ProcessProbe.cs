@@ -1,36 +1,25 @@
-using System.Runtime;
-
 namespace MemTrace.Hosting;
 
 /// <summary>Asks the runtime about the memory of the whole process. Tests replace it. Thread-safe.</summary>
 internal class ProcessProbe
 {
-    private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
+    private readonly Lock _lock = new();
+    private ProcessFigures _last;
 
     public virtual ProcessFigures Read()
     {
         long heap = new GarbageCollectorMemoryUsage().Read().UsedBytes;
         long managed = Math.Max(heap, GC.GetGCMemoryInfo().TotalCommittedBytes);
         GCMemoryInfo full = FullCollections.Last;
-        return new(
+        ProcessFigures now = new(
             full.Index,
             LiveBytes: full.Index == 0 ? heap : FullCollections.SurvivingBytesOf(full),
             heap,
             managed,
             NativeBytes: Math.Max(0, Environment.WorkingSet - managed)
         );
-    }
-
-    /// <summary>Runs a full collection, in the background if the collector can, and waits for its end.</summary>
-    /// <returns>False if it would end a region without collections, or takes too long.</returns>
-    public virtual bool TryCollect()
-    {
-        if (GCSettings.LatencyMode == GCLatencyMode.NoGCRegion)
-            return false;
-
-        long before = FullCollections.LastEnded;
-        GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
-        return SpinWait.SpinUntil(() => FullCollections.LastEnded > before, s_maxWait);
+        lock (_lock)
+            return _last = now.After(_last);
     }
 }
 
@@ -45,4 +34,12 @@ internal readonly record struct ProcessFigures(
     long HeapBytes,
     long ManagedBytes,
     long NativeBytes
-);
+)
+{
+    /// <summary>The collector stops counting free memory before it returns that. A native rise that matches its fall is still its own.</summary>
+    public ProcessFigures After(ProcessFigures last)
+    {
+        long unreturned = Math.Max(0, Math.Min(last.ManagedBytes - ManagedBytes, NativeBytes - last.NativeBytes));
+        return this with { ManagedBytes = ManagedBytes + unreturned, NativeBytes = NativeBytes - unreturned };
+    }
+}

@@ -56,6 +56,6 @@ internal sealed class RefusalMonitor(
     {
         _rejectionsBefore = _rejections;
         logger.RefusalsBegan();
-        holders.Request(isRefusing: true);
+        holders.Request();
     }
 }

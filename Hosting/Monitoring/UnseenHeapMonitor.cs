@@ -9,7 +9,7 @@ namespace MemTrace.Hosting;
 /// </remarks>
 internal sealed class UnseenHeapMonitor(
     MemoryTrace root,
-    ProcessProbe process,
+    MemoryPressure pressure,
     IOptions<MemTraceOptions> options,
     GuardedLogger logger
 )
@@ -57,7 +57,8 @@ internal sealed class UnseenHeapMonitor(
 
     private (long, long)? CollectIfNoticeable((long, long) figures)
     {
-        if (!IsNoticeable(figures) || Environment.TickCount64 < _nextCollectionAt || !process.TryCollect())
+        bool isDue = IsNoticeable(figures) && Environment.TickCount64 >= _nextCollectionAt;
+        if (!isDue || !pressure.Collector.TryCollectFully())
             return null;
 
         (_nextCollectionAt, _pauseMilliseconds) = (

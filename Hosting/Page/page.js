@@ -101,11 +101,11 @@ function element(tag, attributes, ...content) {
 const fill = (id, content) => patchChildren(byId(id), [...element("div", {}, ...content).childNodes]);
 
 /**
- * What a node stands for. A row or a figure is known by its name.
+ * What a node stands for. A row, a figure or a type is known by its name.
  * @type {(node: Node) => string}
  */
 function keyOf(node) {
-    const name = node instanceof Element ? node.querySelector(":scope > .row > :first-child, :scope > dt") : null;
+    const name = node instanceof Element ? node.querySelector(":scope > .row > :first-child, :scope > dt, :scope > .name") : null;
     return `${node.nodeName} ${name?.textContent ?? ""}`;
 }
 
@@ -375,6 +375,7 @@ function showFigures(report, hasTrace, hasRequests) {
     const lookups = trace.hits + trace.misses;
     const measured = sources[source];
     const [deciding] = measures;
+    const when = deciding?.kind === "Heap" ? ", after the last collection" : "";
     const heap = measures.find(({ kind }) => kind === "Heap");
     const figures = [
         (hasTrace || traceLimitBytes !== null) &&
@@ -385,7 +386,7 @@ function showFigures(report, hasTrace, hasRequests) {
         figure(
             "Pressure",
             level === "NearHigh" ? "Near high" : level,
-            deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}` : "not measured",
+            deciding ? `${deciding.kind}: ${size(deciding.usedBytes)} ${of(deciding.limitBytes)}${when}` : "not measured",
             level,
         ),
         refusals !== undefined &&
@@ -538,6 +539,10 @@ function cacheItem(cache, node) {
     return element("li", {}, row(node, size(cache.bytes)), small(content), small(evictionsOf(cache)));
 }
 
+/** @type {(type: HolderRow["types"][number]) => Element} */
+const typeItem = ({ name, count, bytes }) =>
+    element("span", {}, `${count.toLocaleString("en")} × `, element("span", { class: "name" }, name), ` (${size(bytes)})`);
+
 /**
  * The end of the bar, in another color, is what the holder has gained.
  * @type {(holder: HolderRow, fullBytes: number) => Element}
@@ -551,13 +556,13 @@ function recountItem({ name, bytes, growthBytes, types }, fullBytes) {
     ];
     const content = types
         .filter((type) => isWorthShowing(type.bytes, bytes))
-        .map((type) => `${type.count.toLocaleString("en")} × ${type.name} (${size(type.bytes)})`);
+        .map(typeItem);
     return element(
         "li",
         {},
         row(name, element("span", {}, growth, size(bytes))),
         segmentedBar(shares, fullBytes),
-        element("small", { class: "types" }, ...content.map((text) => element("span", {}, text))),
+        element("small", { class: "types" }, ...content),
     );
 }
 
@@ -648,7 +653,11 @@ function show(report, path) {
         reservations: holderItems(report.reservations, "reservation", nodeLink),
         rented: holderItems(report.rented, "buffer", nodeLink),
     };
-    for (const [id, items] of Object.entries(lists)) fill(id, items.length ? items : [element("li", {}, "None")]);
+    const scope = path.length ? ` in ${path.join(" › ")}` : "";
+    for (const [id, items] of Object.entries(lists)) {
+        fill(`${id}-scope`, [scope]);
+        fill(id, items.length ? items : [element("li", {}, `None${scope}`)]);
+    }
     reveal("caches", lists.caches.length > 0);
     // If all are children of the selected node, the tree has them in the same order.
     reveal("largest", report.largest.some((node) => node.path.length > path.length + 1));
@@ -678,9 +687,12 @@ const urlOf = (path) => `${location.pathname.replace(/\/$/, "")}/json?${query(pa
  * @type {(path: string[]) => Promise<{ report: MemoryReport, path: string[] }>}
  */
 async function load(path) {
-    const response = await fetch(urlOf(path), { signal: AbortSignal.timeout(30_000) });
+    // The login may be on another site, which the page must not ask. The body of a failure may be a proxy's whole page.
+    const response = await fetch(urlOf(path), { signal: AbortSignal.timeout(30_000), redirect: "manual" });
     if (response.status === 404 && path.length) return load(path.slice(0, -1));
-    if (!response.ok) throw new Error(`HTTP ${response.status}. ${await response.text()}`);
+    if (response.status === 401 || response.type === "opaqueredirect") throw "Sign in again: reload this page.";
+    if (!response.ok) throw `HTTP ${response.status}.`;
+    if (!response.headers.get("Content-Type")?.includes("json")) throw "The answer is not from MemTrace.";
     return { report: await response.json(), path };
 }
 
@@ -722,9 +734,9 @@ async function poll() {
 
 addEventListener("hashchange", async () => {
     await refresh();
-    // The link may be in a list far below the tree.
+    // The link may be in a list far below the tree, or in a banner far above it. On a phone, the chart is below the tree.
     byId("tree").scrollTop = 0;
-    byId("path").scrollIntoView({ block: "nearest" });
+    for (const id of ["path", "nodes"]) byId(id).scrollIntoView({ block: "nearest" });
 });
 // A phone stops the timers of a page in the background.
 document.addEventListener("visibilitychange", showAge);

@@ -105,6 +105,33 @@ public sealed class OutageBrowserTests : SimulatedHostTest
     }
 
     [Fact]
+    public async Task ExpiredSessionOrFailingProxy_GetsOneShortLine_AboveReadableFigures()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
+        IResult? answer = null;
+        await StartGuardedAsync(app => app.Use((context, next) => answer?.ExecuteAsync(context) ?? next(context)));
+        DrivenPage page = await OpenAsync(browser);
+        (IResult Answer, string Line)[] failures =
+        [
+            (Results.Redirect("/login"), "Sign in again: reload this page."),
+            (Results.Unauthorized(), "Sign in again: reload this page."),
+            (Results.Text("<h1>Bad gateway</h1>", "text/html", statusCode: 502), "HTTP 502."),
+            (Results.Text("<h1>Welcome</h1>", "text/html"), "The answer is not from MemTrace."),
+        ];
+
+        foreach ((IResult failure, string line) in failures)
+        {
+            answer = failure;
+            await page.PollAsync();
+
+            Assert.EndsWith($"could not be updated. {line}", await page.TextAsync("#old"), StringComparison.Ordinal);
+        }
+
+        Assert.Equal("1", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('dl')).opacity"));
+        Assert.Empty(page.Errors);
+    }
+
+    [Fact]
     public async Task StalledNode_IsMarkedAndNeverFolded_AndHasItsOwnChart()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
@@ -119,27 +146,35 @@ public sealed class OutageBrowserTests : SimulatedHostTest
         App.Services.GetRequiredService<MemoryHistory>().Record();
         small.Subtract(100);
 
-        DrivenPage all = await OpenAsync(browser);
-        Assert.Equal("c800 B of 1.0 KB", await all.TextAsync("#tree li:has(> .stalled) > .row"));
-        DrivenPage selected = await OpenAsync(browser, "#node=a&node=b&node=c");
+        DrivenPage page = await OpenAsync(browser);
+        Assert.Equal("c800 B of 1.0 KB", await page.TextAsync("#tree li:has(> .stalled) > .row"));
+        await page.RunAsync("document.querySelector('#stall a').click()");
+        await UntilAsync(() => page.EvaluateAsync<bool>("scrollY > 0"));
 
+        Assert.True(
+            await page.EvaluateAsync<bool>(
+                "{ const { top, bottom } = document.querySelector('#nodes svg').getBoundingClientRect(); top >= 0 && bottom <= innerHeight }"
+            )
+        );
         Assert.Equal(
             "Trace of a › b › c|c 800 B|limit 1.0 KB",
-            await selected.TextAsync("#nodes-title, #nodes .legend > *")
+            await page.TextAsync("#nodes-title, #nodes .legend > *")
         );
-        Assert.Contains("Highest: 900 B", await selected.TextAsync("#nodes"), StringComparison.Ordinal);
-        Assert.True(await selected.EvaluateAsync<bool>("!!document.querySelector('#nodes line.limit')"));
+        Assert.Contains("Highest: 900 B", await page.TextAsync("#nodes"), StringComparison.Ordinal);
+        Assert.True(await page.EvaluateAsync<bool>("!!document.querySelector('#nodes line.limit')"));
         small.Subtract(800);
         (await waiting).Dispose();
     }
 
     [Fact]
-    public async Task RemovedNode_LeavesANote_AndTheRestGoesOn()
+    public async Task SelectedNode_IsNamedInTheLists_AndLeavesANoteWhenItIsRemoved()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
         await StartGuardedAsync();
         Root.Child("groups").Child("7");
+        using MemoryReservation elsewhere = await Root.ReserveAsync(1, Token);
         DrivenPage page = await OpenAsync(browser, "#node=groups&node=7");
+        Assert.Equal(" in groups › 7|None in groups › 7", await page.TextAsync("#reservations-scope, #reservations"));
 
         Root.Child("groups").Remove("7");
         Root.Child("groups").Add(999_960);
@@ -182,6 +217,24 @@ public sealed class OutageBrowserTests : SimulatedHostTest
     }
 
     [Fact, OwnProcess]
+    public async Task SelectedNameOfAType_SurvivesItsNewCount()
+    {
+        await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
+        Builder.Services.AddSingleton<Backlog>();
+        await StartGuardedAsync();
+        App.Services.GetRequiredService<Backlog>().Fill();
+        DrivenPage page = await OpenAsync(browser);
+        await page.RunAsync("getSelection().selectAllChildren(document.querySelector('#holders .name'))");
+
+        App.Services.GetRequiredService<Backlog>().Fill();
+        Time.Advance(seconds: 3600);
+        await page.PollAsync();
+
+        Assert.StartsWith("200 × Byte[]", await page.TextAsync("#holders .types"), StringComparison.Ordinal);
+        Assert.Equal("Byte[]", await page.EvaluateAsync<string>("`${getSelection()}`"));
+    }
+
+    [Fact, OwnProcess]
     public async Task AlmostExhaustedHeap_IsNotReadForThePage_WhichGets200Or503()
     {
         await using IBrowser browser = await Chromium.LaunchAsync(PhoneWidth);
@@ -204,6 +257,11 @@ public sealed class OutageBrowserTests : SimulatedHostTest
         Fill(percent: 90);
         await page.PollAsync();
         Assert.StartsWith("Backlog._jobs", await page.TextAsync("#old, #holders"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Heap: 1.8 GB of 2.0 GB, after the last collection",
+            await page.TextAsync("#figures"),
+            StringComparison.Ordinal
+        );
     }
 
     private Task<DrivenPage> OpenAsync(IBrowser browser, string selection = "") =>

@@ -132,6 +132,23 @@ public sealed class ProcessMemoryTests : HostTest
             ProcessShares.Of(new(collection, LiveBytes: 60, HeapBytes: 100, ManagedBytes: 130, NativeBytes: 50), null)
         );
 
+    /// <summary>The heap had 100 bytes, beside 30 native ones.</summary>
+    [Theory]
+    [InlineData(20, 110, 30)]
+    [InlineData(20, 50, 30)]
+    [InlineData(20, 130, 50)]
+    [InlineData(20, 25, 25)]
+    [InlineData(120, 70, 70)]
+    public void FreedBytesThatTheCollectorHasNotReturned_AreNotNative(long managed, long rest, long native)
+    {
+        ProcessFigures before = default(ProcessFigures) with { ManagedBytes = 100, NativeBytes = 30 };
+        ProcessFigures read = before with { ManagedBytes = managed, NativeBytes = rest };
+
+        ProcessFigures shown = read.After(read.After(before));
+
+        Assert.Equal((managed + rest - native, native), (shown.ManagedBytes, shown.NativeBytes));
+    }
+
     private async Task<NativeGrowthMonitor> StartWithAsync(ProcessProbe process)
     {
         Builder.Services.AddMemTrace().AddSingleton(process);

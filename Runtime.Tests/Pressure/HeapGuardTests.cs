@@ -29,6 +29,23 @@ public sealed class HeapGuardTests
         Assert.False(_pressure.HasKnownRoom);
     }
 
+    [Fact]
+    public void CollectionThatEndsAShortage_ReturnsFreeMemory()
+    {
+        _heap.WorkingBytes = 150;
+        _pressure = NewPressure(new());
+        _heap.AddGarbage(980);
+        KeepOld(860);
+        _pressure.Check();
+        Assert.NotNull(_pressure.Admission.Shortage);
+        _heap.Drop(60);
+        _now += 1000;
+
+        Assert.False(_pressure.MustReject(0));
+
+        Assert.Equal(_heap.LiveBytes, _heap.CommittedBytes);
+    }
+
     [Theory]
     [InlineData(50, 900)]
     [InlineData(125, 875)]

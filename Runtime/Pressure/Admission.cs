@@ -1,7 +1,7 @@
 namespace MemTrace;
 
 /// <summary>Admits a request if there is room, and counts the refusals. Thread-safe.</summary>
-internal sealed class Admission(Room room, Limit[] limits, Collector collector)
+internal sealed class Admission(Room room, Collector collector)
 {
     private long _refusals;
     private long _refusedAt;
@@ -34,15 +34,6 @@ internal sealed class Admission(Room room, Limit[] limits, Collector collector)
         _refused.Reset();
         return refused;
     }
-
-    /// <summary>How many more live bytes the heap and the container take before they lack room.</summary>
-    public long ReadSpareBytes() =>
-        limits
-            .Where(static limit => limit.IsEnforced)
-            .Select(static limit => limit.Read())
-            .Select(static usage => usage.With(usage.KeptBytes).SpareBytes)
-            .Append(long.MaxValue)
-            .Min();
 
     /// <summary>Whether there is room, or can be made. It counts no refusal.</summary>
     public bool HasRoom() => room.Admit(bytes: 0) is null;

@@ -41,9 +41,6 @@ internal sealed class TreeState
     /// <summary>The options of its walks. Only tests replace them.</summary>
     public WalkOptions WalkOptions { get; set; } = WalkOptions.Exact;
 
-    /// <summary>A reading takes the room that is left for no more than this.</summary>
-    public long MaxReadingRoom { get; set; } = long.MaxValue;
-
     /// <summary>After this time, no limit remembers a refused or canceled request.</summary>
     public long FailuresExpireAt { get; set; } = long.MinValue;
 

@@ -72,8 +72,8 @@ internal sealed class Collector(IHeap heap, Func<long> clock, bool isAllowed)
         return hasCollected;
     }
 
-    // The wait for a background collection can end before it does.
-    private bool TryCollectFully()
+    /// <returns>Whether a background collection has run to its end. The wait for it can end earlier.</returns>
+    public bool TryCollectFully()
     {
         long before = heap.Collections;
         return TryCollect(CollectionKind.Background) && heap.LastFullCollection > before;

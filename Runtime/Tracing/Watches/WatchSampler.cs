@@ -64,10 +64,7 @@ internal sealed class WatchSampler(MemoryTrace root, GaugeSampler gauges, Readin
         Tables tables = Interlocked.Exchange(ref _idleTables, null)?.Target as Tables ?? new Tables(new(), new());
         using ReadingBudget? budget = reading.IsExact
             ? null
-            : new ReadingBudget(
-                _growth?.WalkedBytes ?? 0,
-                Math.Min(ProcessRoom.ReadBytes(Clock.Heap), Root.EnsureTree().MaxReadingRoom)
-            );
+            : new ReadingBudget(_growth?.WalkedBytes ?? 0, ProcessRoom.ReadBytes(Clock.Heap));
         var walk = new HeapWalker(Root.EnsureTree().WalkOptions with { Budget = budget }, tables.Scratch);
         var fields = new FieldWalk(walk, tables.Owners);
         Sample[] samples = SampleFields(reading, values =>
