@@ -152,7 +152,7 @@ public sealed partial class DumpTests
 
         Assert.Equal("live, of which MemoryTrace.Default has 1.0, and the host's trace has 2.0", report.TraceSummary);
         Assert.Matches(
-            $@"Process {process.Id} \(\S+\), \d{{4}}-\d\d-\d\d [\d:]+ UTC\.",
+            $@"Process {process.Id} \({(OperatingSystem.IsLinux() ? program.Name : "dotnet")}\), \d{{4}}-\d\d-\d\d [\d:]+ UTC\.",
             new HtmlHeapReport(report).Render()
         );
     }

@@ -16,4 +16,13 @@ internal sealed class ChoiceOption<T> : Option<string>
     }
 
     public T Read(ParseResult parsed) => Enum.Parse<T>(parsed.GetRequiredValue(this), ignoreCase: true);
+
+    /// <summary>Without the option, the file's extension chooses the value that has its name.</summary>
+    public T Read(ParseResult parsed, string? outputFile)
+    {
+        bool isGiven = parsed.GetResult(this) is { Implicit: false };
+        string? extension = isGiven ? null : Path.GetExtension(outputFile);
+        return Enum.GetValues<T>()
+            .FirstOrDefault(value => $".{value}".Equals(extension, StringComparison.OrdinalIgnoreCase), Read(parsed));
+    }
 }

@@ -37,7 +37,8 @@ internal sealed class MapCommand : Command, IHasHelp
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var (format, file) = (_format.Read(parsed), parsed.GetValue(_output));
+        var file = parsed.GetValue(_output);
+        var format = _format.Read(parsed, file);
         var (settings, sourceRoot) = (_settings.Read(parsed), _sourceRoot.Read(parsed));
         if (file is not null)
             OutputFile.Prepare(file);

@@ -85,7 +85,8 @@ internal sealed class MeasureCommand : Command, IHasHelp
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var (format, file) = (FormatOf(parsed), parsed.GetValue(_output));
+        var file = parsed.GetValue(_output);
+        var format = _format.Read(parsed, file);
         var (settings, sourceRoot) = (_settings.Read(parsed), _sourceRoot.Read(parsed));
         var options = _load.OptionsOf(parsed, _terminal) with { UsesStandIns = true };
 
@@ -128,16 +129,6 @@ internal sealed class MeasureCommand : Command, IHasHelp
                 .Read(path, Directory.GetFiles)
                 .Any(file => InputFile.IsSolution(file) || InputFile.IsProject(file))
         );
-
-    private Format FormatOf(ParseResult parsed) =>
-        parsed.GetResult(_format) is { Implicit: false }
-            ? _format.Read(parsed)
-            : Path.GetExtension(parsed.GetValue(_output))?.ToLowerInvariant() switch
-            {
-                ".json" => Format.Json,
-                ".html" => Format.Html,
-                _ => Format.Text,
-            };
 
     /// <summary>The parser's own message names the type of the option.</summary>
     private static int? ParseProcessId(ArgumentResult argument)

@@ -50,7 +50,7 @@ internal sealed record RunningProgram(
                 IPlatform.Current.KnowsUsers ? folder : null
             )
             {
-                Name = process.ProcessName,
+                Name = AssemblyOf(process) ?? process.ProcessName,
             };
         }
         catch (Exception failure) when (failure is InvalidOperationException or IOException)
@@ -87,11 +87,7 @@ internal sealed record RunningProgram(
     {
         try
         {
-            return process.Id != Environment.ProcessId
-                && (
-                    process.ProcessName == name
-                    || (process.ProcessName == "dotnet" && IPlatform.Current.AssemblyOf(process.Id) == name)
-                );
+            return process.Id != Environment.ProcessId && (process.ProcessName == name || AssemblyOf(process) == name);
         }
         catch (Exception failure)
             when (failure is InvalidOperationException or IOException or UnauthorizedAccessException)
@@ -100,6 +96,9 @@ internal sealed record RunningProgram(
             return false;
         }
     }
+
+    private static string? AssemblyOf(Process process) =>
+        process.ProcessName == "dotnet" ? IPlatform.Current.AssemblyOf(process.Id) : null;
 
     private static string? RuntimeFolderOf(Process process) =>
         Path.GetDirectoryName(
