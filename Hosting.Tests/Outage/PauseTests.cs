@@ -108,11 +108,14 @@ public sealed class PauseTests : IDisposable
     }
 
     [Fact]
-    public void BesideAPause_FirstCallsComeOneAtATime()
+    public void AfterAPause_FirstCallsComeOneAtATime_ForHalfAMinute()
     {
         Pause("keep");
+        _host.Advance(29_000);
 
         Assert.Equal([false, true], SendSlowly("first", "second").Select(request => request.IsCompleted));
+        _host.Advance(1000);
+        Assert.All(SendSlowly("third", "fourth"), request => Assert.False(request.IsCompleted));
     }
 
     [Fact]
@@ -129,6 +132,21 @@ public sealed class PauseTests : IDisposable
         _host.Send("keep", keptBytes: 2 * StepBytes);
 
         Assert.Equal((Refused, Served), (_host.Send("keep"), _host.Send("read")));
+    }
+
+    [Fact]
+    public async Task RequestThatIsCollectedWhileItRuns_IsPausedWhenItEnds()
+    {
+        int status = await _host.SendAsync("keep", () =>
+        {
+            // Another thread's request comes between the allocation and its count.
+            _host.Heap.Keep(2 * FreeBytes);
+            _host.Send("read");
+            _host.Heap.AllocatedByThread += 2 * FreeBytes;
+            return Task.CompletedTask;
+        });
+
+        Assert.Equal((Served, Refused, Served), (status, _host.Send("keep"), _host.Send("read")));
     }
 
     [Fact]

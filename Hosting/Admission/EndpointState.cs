@@ -3,10 +3,11 @@ namespace MemTrace.Hosting;
 /// <summary>What one endpoint has allocated in a shortage, and its pause. Times are milliseconds. Used under the lock of the <see cref="Pacer"/>.</summary>
 internal sealed class EndpointState
 {
+    public const int MaxPauseMilliseconds = 30_000;
+
     private const long Never = long.MinValue / 2;
 
     private const int PauseMillisecondsPerStep = 1000;
-    private const int MaxPauseMilliseconds = 30_000;
     private const int MaxDoublings = 5;
     private const int ForgetMilliseconds = 60_000;
 
@@ -53,13 +54,12 @@ internal sealed class EndpointState
 
     public bool TryTakeTurn(long now)
     {
-        if (now < Volatile.Read(ref _turnEndsAt))
+        if (now < _turnEndsAt)
             return false;
 
         (_turnEndsAt, _singleRequestsLeft) = (now + MaxTurnMilliseconds, Math.Max(0, _singleRequestsLeft - 1));
         return true;
     }
 
-    /// <summary>It needs no lock.</summary>
-    public void EndTurn() => Volatile.Write(ref _turnEndsAt, Never);
+    public void EndTurn() => _turnEndsAt = Never;
 }

@@ -22,9 +22,12 @@ internal sealed class Pacer(Shortage shortage, Collector collector)
     private readonly EndpointState _firstCalls = new();
 
     private long _allocatedAtSettlement = collector.Heap.AllocatedBytes;
-    private long _lastPauseEndsAt = long.MinValue;
+    private long _firstCallsTakeTurnsUntil = long.MinValue;
     private long _otherWorkGrowsUntil = long.MinValue;
     private int _unexplainedHighs;
+
+    // The last growth, if it had no suspect. A request that began before that collection may still explain it.
+    private (long Bytes, long Collection) _unexplained;
 
     public Shortage Shortage => shortage;
 
@@ -39,21 +42,36 @@ internal sealed class Pacer(Shortage shortage, Collector collector)
             bool isFirstCall = !group.Route.WasCalled;
             EndpointState gate = isFirstCall ? _firstCalls : GetOrAdd(group);
             long now = collector.Clock();
-            bool needsTurn = gate.IsReturning || (isFirstCall && now < _lastPauseEndsAt);
+            bool needsTurn = gate.IsReturning || (isFirstCall && now < _firstCallsTakeTurnsUntil);
             if (now < gate.ResumesAt || (needsTurn && !TryTakeTurn(gate, now)))
                 return null;
 
             EndpointState endpoint = GetOrAdd(group);
             endpoint.IsNew |= isFirstCall;
             group.Route.WasCalled = true;
-            return new(this, endpoint, needsTurn ? gate : null);
+            return new(this, endpoint, needsTurn ? gate : null, collector.Heap.Collections);
         }
     }
 
-    public void NoteOutOfMemory(EndpointState endpoint)
+    /// <summary>Call it when the request's endpoint has all that it has allocated.</summary>
+    public void End(PacedRequest request, bool hasRunOutOfMemory)
     {
         lock (_lock)
-            Pause(endpoint, keptBytes: 0);
+        {
+            EndpointState endpoint = request.Endpoint;
+            request.Turn?.EndTurn();
+            bool explainsLastGrowth =
+                request.Collections < _unexplained.Collection
+                && endpoint.AllocatedBytes >= _unexplained.Bytes / GrowthToSuspectRatio;
+            if (explainsLastGrowth)
+            {
+                Pause(endpoint, keptBytes: Math.Min(_unexplained.Bytes, endpoint.AllocatedBytes));
+                (_unexplained, _unexplainedHighs) = (default, 0);
+            }
+
+            if (hasRunOutOfMemory)
+                Pause(endpoint, keptBytes: 0);
+        }
     }
 
     private EndpointState GetOrAdd(RequestGroup group) =>
@@ -82,12 +100,15 @@ internal sealed class Pacer(Shortage shortage, Collector collector)
     {
         long byRequests = _endpoints.Values.Sum(static endpoint => endpoint.AllocatedBytes);
         long byOtherWork = collector.Heap.AllocatedBytes - _allocatedAtSettlement - byRequests;
-        _unexplainedHighs = byRequests < growth / GrowthToSuspectRatio ? _unexplainedHighs + 1 : 0;
+        bool hasSuspect = byRequests >= growth / GrowthToSuspectRatio;
+        (_unexplained, _unexplainedHighs) = (default, hasSuspect ? 0 : _unexplainedHighs + 1);
         bool isOfOtherWork = collector.Clock() < _otherWorkGrowsUntil && byOtherWork >= growth;
         if (_unexplainedHighs >= UnexplainedHighsOfOtherWork)
             ResumeAll();
-        else if (_unexplainedHighs == 0 && !isOfOtherWork)
+        else if (hasSuspect && !isOfOtherWork)
             PauseSuspects(growth);
+        else if (!isOfOtherWork)
+            _unexplained = (growth, collector.Heap.Collections);
     }
 
     // Pauses do not help then, and one may hold back the consumer of what that work produces.
@@ -95,7 +116,7 @@ internal sealed class Pacer(Shortage shortage, Collector collector)
     {
         foreach (EndpointState endpoint in _endpoints.Values.Append(_firstCalls))
             endpoint.Resume();
-        (_lastPauseEndsAt, _otherWorkGrowsUntil) = (long.MinValue, collector.Clock() + OtherWorkMilliseconds);
+        (_firstCallsTakeTurnsUntil, _otherWorkGrowsUntil) = (long.MinValue, collector.Clock() + OtherWorkMilliseconds);
     }
 
     // Growth ends only when the right endpoint is paused, so the one that was paused last is the first suspect.
@@ -121,12 +142,18 @@ internal sealed class Pacer(Shortage shortage, Collector collector)
         if (endpoint.IsNew)
             _firstCalls.Pause(steps, now);
         endpoint.Pause(steps, now);
-        _lastPauseEndsAt = Math.Max(_lastPauseEndsAt, Math.Max(endpoint.ResumesAt, _firstCalls.ResumesAt));
+
+        // The room is nearly used up, and a burst of first calls would all be admitted before one has allocated.
+        _firstCallsTakeTurnsUntil = now + EndpointState.MaxPauseMilliseconds;
     }
 }
 
 /// <summary>A request that a <see cref="Hosting.Pacer"/> has admitted.</summary>
 /// <param name="Pacer">That pacer.</param>
 /// <param name="Endpoint">Takes what the request allocates.</param>
-/// <param name="Turn">Null unless it keeps other requests out. End that turn with the request.</param>
-internal readonly record struct PacedRequest(Pacer Pacer, EndpointState Endpoint, EndpointState? Turn);
+/// <param name="Turn">Null unless it keeps other requests out.</param>
+/// <param name="Collections">How many collections had begun before it.</param>
+internal readonly record struct PacedRequest(Pacer Pacer, EndpointState Endpoint, EndpointState? Turn, long Collections)
+{
+    public void End(bool hasRunOutOfMemory = false) => Pacer.End(this, hasRunOutOfMemory);
+}

@@ -17,7 +17,7 @@ internal sealed class ReadAdmission(RequestGuard guard, RequestGroup group, Allo
         }
 
         // A read can wait long for its message, so it keeps no other socket out.
-        read?.Turn?.EndTurn();
+        read?.End();
         meter.Endpoint = read?.Endpoint;
         outage.CountServed();
         return true;
