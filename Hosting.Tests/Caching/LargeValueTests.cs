@@ -72,6 +72,19 @@ public sealed class LargeValueTests : CacheTest
     }
 
     [Fact]
+    public void LateResult_IsLeftToTheTimer_ByAWriteOfAnotherKind()
+    {
+        _ = Cache.Set("late", new Lazy<byte[]>(() => new byte[100_000])).Value;
+
+        for (int key = 0; key < 10; key++)
+            Cache.Set(key, "small");
+
+        Assert.InRange(Root.TotalBytes, 0, 10_000);
+        ((TracedMemoryCache)Cache).CountChanges();
+        Assert.InRange(Root.TotalBytes, 100_000, 110_000);
+    }
+
+    [Fact]
     public void LargeListUnderTwoKeys_NeedsItsRoomOnce()
     {
         Root.LimitBytes = 6_000_000;

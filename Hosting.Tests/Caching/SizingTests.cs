@@ -112,7 +112,7 @@ public sealed class SizingTests : CacheTest
         );
         _ = Cache.Set("key", new Lazy<byte[]>(() => new byte[50_000])).Value;
 
-        Cache.Set("other", 1);
+        Cache.Set("other", new Lazy<int>());
 
         Assert.InRange(Root.TotalBytes, 50_000, 52_000);
         Assert.Equal(["SizeOfFailed"], LoggedEvents);

@@ -28,6 +28,9 @@ internal sealed class EntryCharger(MemoryCacheLedger ledger, EntryStore store, E
 
     private readonly RemeasureQueue _remeasures = new(shapes);
 
+    // A result can be large. So only the timer measures these, and the writes that add to them.
+    private readonly RemeasureQueue _lateResults = new(shapes);
+
     public ReadValues ReadValues { get; } = new(shapes);
 
     /// <summary>Charges a value that has just entered the cache, or drops its entry.</summary>
@@ -36,46 +39,21 @@ internal sealed class EntryCharger(MemoryCacheLedger ledger, EntryStore store, E
         if (traced.Entry is not { } entry)
             return;
 
+        CatchUp(_remeasures, writes: 1);
         EntryMeasurement measurement = sizer.Measure(traced, entry, declaration);
+        if (measurement.Unfinished is not null)
+            CatchUp(_lateResults, writes: 1);
         Correct(measurement.Overcharged, StepsPerWrite);
         Charge(traced, declaration.Value, measurement);
-        if (measurement.Sampler is { } sampler && measurement.Steps <= MaxStepsToWatch && sampler.ChooseNext())
+        bool isCheapToWatch = measurement.Steps <= MaxStepsToWatch && measurement.Unfinished != declaration.Value;
+        if (isCheapToWatch && measurement.Sampler is { } sampler && sampler.ChooseNext())
             _remeasures.Add(new(traced, Sampler: sampler));
-    }
-
-    /// <summary>Measures entries again whose cost may have changed, with the effort that is due for so many writes.</summary>
-    public void CatchUp(int writes)
-    {
-        if (!_remeasures.Advance(writes))
-            return;
-
-        (int walks, long steps) = (writes * RemeasuresPerWrite, Math.Min(writes * StepsPerWrite, StepsPerTick));
-        while (walks-- > 0 && steps > 0 && _remeasures.TakeReady() is { } item)
-        {
-            (long spent, bool hasDrifted) = Remeasure(item.Traced, awaitsResult: item.Sampler is null);
-
-            if (hasDrifted)
-                item.Sampler?.NoteDrift();
-
-            // That happens once for each value. To count its steps would let late results pile up.
-            bool hasOutgrownItsWatch = item.Sampler is not null && spent > MaxStepsToWatch;
-            if (hasOutgrownItsWatch)
-                continue;
-
-            steps -= spent;
-            if (item.Sampler is not null)
-                _remeasures.Add(
-                    item with
-                    {
-                        Pause = item.Pause * (hasDrifted ? BackoffAfterDrift : BackoffWithoutDrift),
-                    }
-                );
-        }
     }
 
     public void CatchUpOnTimer()
     {
-        CatchUp(WritesPerTick);
+        CatchUp(_lateResults, WritesPerTick);
+        CatchUp(_remeasures, WritesPerTick);
         ReadValues.Tick(traced => Remeasure(traced, awaitsResult: false).Steps);
     }
 
@@ -86,6 +64,24 @@ internal sealed class EntryCharger(MemoryCacheLedger ledger, EntryStore store, E
 
         ledger.Release(traced);
         store.Remove(new Victim(traced, entry, reason));
+    }
+
+    // Measures entries again whose cost may have changed, with the effort that is due for so many writes.
+    private void CatchUp(RemeasureQueue queue, int writes)
+    {
+        if (!queue.Advance(writes))
+            return;
+
+        (int walks, long steps) = (writes * RemeasuresPerWrite, Math.Min(writes * StepsPerWrite, StepsPerTick));
+        while (walks-- > 0 && steps > 0 && queue.TakeReady() is { } item)
+        {
+            (long spent, bool hasDrifted) = Remeasure(item.Traced, awaitsResult: item.Sampler is null);
+            steps -= spent;
+            if (hasDrifted)
+                item.Sampler?.NoteDrift();
+            if (item.Sampler is not null && spent <= MaxStepsToWatch)
+                queue.Add(item with { Pause = item.Pause * (hasDrifted ? BackoffAfterDrift : BackoffWithoutDrift) });
+        }
     }
 
     // Lowers the charges of entries whose objects have turned out to be shared, so that nothing is evicted for bytes that
@@ -129,8 +125,8 @@ internal sealed class EntryCharger(MemoryCacheLedger ledger, EntryStore store, E
         if (!ledger.TryCharge(traced, value, measurement.Cost))
             Drop(traced, EvictionReason.Capacity);
         else if (measurement.Unfinished is { } unfinished)
-            _remeasures.Add(new(traced, Unfinished: new WeakReference(unfinished)));
+            _lateResults.Add(new(traced, Unfinished: new WeakReference(unfinished)));
         else if (measurement.HasRunOutOfMemory)
-            _remeasures.Add(new(traced, Pause: 2 * WritesPerTick));
+            _lateResults.Add(new(traced, Pause: 2 * WritesPerTick));
     }
 }

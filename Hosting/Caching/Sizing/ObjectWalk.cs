@@ -9,8 +9,7 @@ namespace MemTrace.Hosting;
 /// </remarks>
 internal sealed class ObjectWalk : IReferenceVisitor
 {
-    // The memory of an idle walk is not counted.
-    private const int MaxObjectsOfReusedWalk = 8192;
+    private const int MaxObjectsOfSmallTables = 8192;
 
     // Only the first objects of an array get a sighting. So many elements from all over it are read first.
     private const int SpreadElements = 256;
@@ -41,7 +40,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
         _sharing = new(this, _progress, sharedObjects, sightings);
     }
 
-    public bool IsWorthReusing => _progress.Objects <= MaxObjectsOfReusedWalk;
+    public bool HasLargeTables { get; private set; }
 
     /// <summary>The place of the next object that becomes pending.</summary>
     public int PendingCount => _work.Count;
@@ -210,6 +209,7 @@ internal sealed class ObjectWalk : IReferenceVisitor
 
     private void Forget()
     {
+        HasLargeTables |= _visited.Count > MaxObjectsOfSmallTables;
         _visited.Clear();
         (_key, _unfinished, _unclearService, _hasSearchedSingletons) = (null, null, null, false);
     }
