@@ -1,3 +1,4 @@
+using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Tests.Holders;
 using MemTrace.Analyzers.Tests.Support;
 using Microsoft.CodeAnalysis;
@@ -79,5 +80,47 @@ public sealed class NarrowRetryTests
         Assert.Contains(findings, finding =>
             finding.Id == "MT5001" && $"{finding}".Contains("'Pump.RunAsync'", StringComparison.Ordinal)
         );
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("ArrayPool<byte>.Shared.Return(buffer);", false)]
+    public async Task LoopThatMaySwapARentedBufferAtManyCalls_HidesNoMissingReturn(string release, bool warns)
+    {
+        var appends = Enumerable
+            .Range(0, 12)
+            .Select(flag => $"if (flags[{flag}]) Append(ref buffer, ref length, value);");
+        var source = $$"""
+            using System.Buffers;
+            public static class Packer
+            {
+                public static int Pack(byte[] values, bool[] flags)
+                {
+                    var buffer = ArrayPool<byte>.Shared.Rent(values.Length);
+                    var length = 0;
+                    foreach (var value in values) { {{string.Concat(appends)}} }
+                    Append(ref buffer, ref length, 0);
+                    {{release}}
+                    return length;
+                }
+
+                private static void Append(ref byte[] buffer, ref int length, byte value)
+                {
+                    if (length == buffer.Length)
+                    {
+                        var next = ArrayPool<byte>.Shared.Rent(2 * length + 1);
+                        buffer.CopyTo(next, 0);
+                        ArrayPool<byte>.Shared.Return(buffer);
+                        buffer = next;
+                    }
+                    buffer[length++] = value;
+                }
+            }
+            """;
+        var pools = new TestOptions(new Dictionary<string, string> { [BuildProperties.Pools] = "true" });
+
+        var findings = await AllAnalyzers.RunAsync(HolderRun.Project("App", source), new([], pools));
+
+        Assert.Equal(warns, findings.Any(finding => finding.Id == "MT2001"));
     }
 }

@@ -60,5 +60,25 @@ internal sealed class CheapRefinement(Inquiry inquiry, Outcome first) : Refineme
         var merged = Options with { IsScreening = false };
         if (Inquiry.Explore(Purpose, merged) is { RanOutOfBudget: false } finished)
             (Outcome, Options) = (finished, merged);
+        else if (Curable.Any(verdict => verdict.Example is not null))
+            ProveWithoutLoops();
+    }
+
+    /// <summary>Each call in a loop that may swap the buffer multiplies the states. A missing release needs no iteration.</summary>
+    private void ProveWithoutLoops()
+    {
+        var options = Unmerged with
+        {
+            IsScreening = false,
+            IsSliced = false,
+            MergesBuffers = true,
+            MaxIterations = 0,
+            Steps = Budget,
+        };
+        if (
+            Inquiry.Explore("To prove a fault without the loops", options) is
+            { RanOutOfBudget: false, Faults: > 0 } proof
+        )
+            Outcome = proof;
     }
 }
