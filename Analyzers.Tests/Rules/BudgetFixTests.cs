@@ -51,10 +51,7 @@ public sealed class BudgetFixTests
         Assert.StartsWith("Count the copy in 'budget (Area.Query)'", actions[0].Title);
         Assert.StartsWith("Count the copy in 'budget (Area.Backup)'", actions[1].Title);
 
-        await workspace.FormatAsync("MT1010");
-
-        Assert.DoesNotContain("budget.Charge(", await workspace.TextAsync());
-        Assert.Contains(".Watch", await workspace.TextAsync());
+        Assert.False(await workspace.FormatAsync("MT1010"));
     }
 
     [Fact]
@@ -66,21 +63,20 @@ public sealed class BudgetFixTests
         );
 
         Assert.Contains(
-            "with which methods and arguments",
+            "its class counts in 'budget'",
             Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010"))
         );
     }
 
     [Fact]
-    public async Task BudgetThatWouldKeepTheBytesOfADroppedObject_IsReplacedByAGauge()
+    public async Task BudgetThatWouldKeepTheBytesOfADroppedObject_IsNotBypassedByAGauge()
     {
         FixWorkspace workspace = await OutboxAsync("", QueryLease, disposal: "");
 
-        await workspace.FormatAllAsync();
-
-        Assert.DoesNotContain("Charge", await workspace.TextAsync());
-        Assert.Contains("Gauge(this", await workspace.TextAsync());
-        Assert.Empty((await OwnCacheRun.OfAsync(workspace)).Miscounts);
+        Assert.False(await workspace.FormatAsync("MT1010"));
+        Assert.Contains(await FixRefusals.OfAsync(workspace, "MT1010"), cause =>
+            cause.Contains("Empty '_items' in 'Dispose' first", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
