@@ -1,4 +1,5 @@
 using System.Net;
+using MemTrace.Tests.Support;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -131,23 +132,15 @@ public sealed class FullHostTests : SimulatedHostTest
     [Fact]
     public async Task CheckThatRunsOutOfMemory_IsNoFailure_AndIsNotLogged()
     {
-        await StartGuardedAsync();
-        PressureMonitor monitor = App.Services.GetRequiredService<PressureMonitor>();
-        var logger = new GuardedLogger(App.Services.GetRequiredService<ILoggerFactory>());
-        int checks = 0;
-        Heap.ReadFailure = new InsufficientMemoryException();
+        var source = new ExhaustingSource(Heap);
+        Builder.Services.AddSingleton<IMemoryUsageSource>(source);
+        await StartAsync("CheckInterval=00:00:00.001");
 
-        using (new JobThread("test", logger, (Check, TimeSpan.FromMilliseconds(1))))
-            await UntilAsync(() => Volatile.Read(ref checks) > 2);
+        source.ExhaustsHeap = true;
+        await UntilAsync(() => source.FailedChecks > 2);
 
-        Assert.Null(monitor.Failure);
+        Assert.Null(App.Services.GetRequiredService<PressureMonitor>().Failure);
         Assert.DoesNotContain(App.Services.GetFakeLogCollector().GetSnapshot(), line => line.Category == "MemTrace");
-
-        void Check()
-        {
-            Interlocked.Increment(ref checks);
-            monitor.Check();
-        }
     }
 
     [Fact]
@@ -254,5 +247,28 @@ public sealed class FullHostTests : SimulatedHostTest
         }
 
         return status;
+    }
+
+    /// <summary>Each check reads this before it reads the heap.</summary>
+    private sealed class ExhaustingSource(SimulatedHeap heap) : IMemoryUsageSource
+    {
+        private int _failedChecks;
+
+        public bool ExhaustsHeap { get; set; }
+
+        public int FailedChecks => Volatile.Read(ref _failedChecks);
+
+        public bool ShowsFreedBytesAtOnce => true;
+
+        public MemoryUsage Read()
+        {
+            if (ExhaustsHeap)
+            {
+                heap.ReadFailure = new InsufficientMemoryException();
+                Interlocked.Increment(ref _failedChecks);
+            }
+
+            return new(0);
+        }
     }
 }

@@ -108,7 +108,7 @@ internal abstract class Sampler<TValue> : ITimedSampler
         }
     }
 
-    // No exception may leave this. On the timer's thread, it would end the process.
+    // No exception may leave this. The timer would take the reading for one that still runs.
     private void Read(bool isExact, bool followsFullCollection, bool isTimed)
     {
         try

@@ -16,7 +16,7 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     // It is taken before the lock of the sampler's registrations.
     private readonly Lock _lock = new();
 
-    // Invariant: there is a timer while there are registrations.
+    // Invariant: there is a timer while there are registrations, if the clock is timed.
     private ITimer? _timer;
     private volatile bool _isReading;
     private int _suspensions;
@@ -35,6 +35,9 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     /// <summary>Called after each registration.</summary>
     public void EnsureRunning()
     {
+        if (!clock.IsTimed)
+            return;
+
         lock (_lock)
             _timer ??= Start();
     }
