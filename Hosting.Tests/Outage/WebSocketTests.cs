@@ -1,5 +1,7 @@
+using System.Net;
 using System.Net.WebSockets;
 using System.Threading.Channels;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace MemTrace.Hosting.Tests;
 
@@ -62,6 +64,27 @@ public sealed class WebSocketTests : SimulatedHostTest
         using ClientWebSocket client = await ConnectAsync("/exempt");
 
         Assert.Equal(3, (await await FloodAsync(client)).Count);
+    }
+
+    [Fact]
+    public async Task SocketOverHttp2_IsPacedToo()
+    {
+        Builder.WebHost.ConfigureKestrel(kestrel =>
+            kestrel.ConfigureEndpointDefaults(endpoint => endpoint.Protocols = HttpProtocols.Http2)
+        );
+        var accepted = new TaskCompletionSource<WebSocket>();
+        await StartGuardedAsync(app =>
+        {
+            app.UseWebSockets();
+            app.Map("/", async context => accepted.SetResult(await context.WebSockets.AcceptWebSocketAsync()));
+        });
+        using var client = new ClientWebSocket();
+        client.Options.HttpVersion = HttpVersion.Version20;
+        client.Options.HttpVersionPolicy = HttpVersionPolicy.RequestVersionExact;
+
+        await client.ConnectAsync(new($"ws://{Http.BaseAddress!.Authority}/"), Http, Token);
+
+        Assert.IsType<PacedWebSocket>(await accepted.Task);
     }
 
     [Fact]
