@@ -107,6 +107,25 @@ public sealed class ReadingTimerTests : WatchTest
     }
 
     [Fact]
+    public void TickThatRunsOutOfMemory_DoesNotEndTheReadings()
+    {
+        bool isFull = false;
+        var root = new MemoryTrace("root");
+        root.EnsureTree().ReadingClock = Timers.Clock with
+        {
+            ReadWork = () => isFull ? throw new InsufficientMemoryException() : TimeSpan.Zero,
+        };
+        root.Gauge(this, _ => 5);
+
+        isFull = true;
+        Assert.Throws<InsufficientMemoryException>(Timer.Fire);
+        isFull = false;
+        Timer.Fire();
+
+        Assert.Equal(5, root.TotalBytes);
+    }
+
+    [Fact]
     public void SuspendedTimer_ReadsNothing_UntilItIsResumed()
     {
         Watch("a", Block());

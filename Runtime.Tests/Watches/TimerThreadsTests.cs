@@ -86,14 +86,16 @@ public sealed class TimerThreadsTests
         }
     }
 
-    [Fact]
-    public void CallbackThatRunsOutOfMemory_IsRepeated()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void CallbackThatRunsOutOfMemory_IsRepeated(bool isPeriodic)
     {
         int calls = 0;
 
-        using ITimer timer = Start(_single, s_soon, s_soon, Fail);
+        using ITimer timer = Start(_single, s_soon, isPeriodic ? s_soon : s_never, Fail);
 
-        WaitUntil(() => Volatile.Read(ref calls) > 2);
+        WaitUntil(() => Volatile.Read(ref calls) > 1);
 
         void Fail()
         {

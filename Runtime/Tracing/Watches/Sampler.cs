@@ -108,7 +108,7 @@ internal abstract class Sampler<TValue> : ITimedSampler
         }
     }
 
-    // No exception may leave this. The timer would take the reading for one that still runs.
+    // No exception may leave this. On a thread of the system's timer, it would end the process.
     private void Read(bool isExact, bool followsFullCollection, bool isTimed)
     {
         try

@@ -68,6 +68,8 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
     // The timer keeps neither the tree alive nor the caller's async locals. Either could lead to an owner.
     private ITimer Start()
     {
+        // The first call runs a static constructor, which would fail for good if the first tick met a full heap.
+        _ = clock.ReadWork();
         (_pausedAt, _lastWork, _earlierWork) = (clock.Timers.GetTimestamp(), default, default);
         _looksForBurst = false;
         using (ExecutionContext.SuppressFlow())
@@ -89,9 +91,17 @@ internal sealed class ReadingTimer(ITimedSampler sampler, ReadingClock clock)
             return;
         }
 
-        TimeSpan start = clock.ReadWork();
-        sampler.ReadOnTimer();
-        EndReading(clock.ReadWork() - start);
+        TimeSpan work = TimeSpan.Zero;
+        try
+        {
+            TimeSpan start = clock.ReadWork();
+            sampler.ReadOnTimer();
+            work = clock.ReadWork() - start;
+        }
+        finally
+        {
+            EndReading(work);
+        }
     }
 
     private bool TryBeginReading()

@@ -11,6 +11,7 @@ namespace MemTrace;
 internal sealed class TimerThreads(string name, int keptThreads = 1, int maxThreads = 1) : TimeProvider
 {
     private static readonly TimeSpan s_slowAfter = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_retryAfter = TimeSpan.FromSeconds(1);
 
     // The timers that are set, the earliest first. Its monitor guards all fields, also those of the timers.
     private readonly LinkedList<Entry> _queue = [];
@@ -22,7 +23,7 @@ internal sealed class TimerThreads(string name, int keptThreads = 1, int maxThre
 
     private TimeSpan Now => GetElapsedTime(startingTimestamp: 0);
 
-    /// <remarks>The callback's exceptions are dropped. To change the timer allocates nothing.</remarks>
+    /// <remarks>A callback that throws is called again, because it may have failed to set its timer. To change the timer allocates nothing.</remarks>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         var timer = new Entry(this, callback, state);
@@ -85,7 +86,7 @@ internal sealed class TimerThreads(string name, int keptThreads = 1, int maxThre
             }
             catch (Exception)
             {
-                // Memory has run out. To log that could fail a static constructor of the logger, for the rest of the process.
+                // Even a wait can need memory, and an exception from here would end the process.
             }
         }
     }
@@ -98,11 +99,26 @@ internal sealed class TimerThreads(string name, int keptThreads = 1, int maxThre
         try
         {
             timer.Fire();
-            return true;
+        }
+        catch (Exception)
+        {
+            // Memory has run out. To log that could fail a static constructor of the logger, for the rest of the process.
+            RetryUnlessSet(timer);
         }
         finally
         {
             Interlocked.Decrement(ref _busyThreads);
+        }
+
+        return true;
+    }
+
+    private void RetryUnlessSet(Entry timer)
+    {
+        lock (_queue)
+        {
+            if (timer.Place.List is null)
+                Set(timer, s_retryAfter, timer.Period);
         }
     }
 
