@@ -62,10 +62,7 @@ public sealed class BudgetFixTests
             "var area = (Area)_items.Count; using (budget.Lease(area, 8)) { }"
         );
 
-        Assert.Contains(
-            "its class counts in 'budget'",
-            Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010"))
-        );
+        Assert.Contains("its class counts in 'budget'", Assert.Single(await FixRefusals.OfAsync(workspace, "MT1010")));
     }
 
     [Fact]

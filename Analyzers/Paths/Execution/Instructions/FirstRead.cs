@@ -1,4 +1,3 @@
-using MemTrace.Analyzers.Common;
 using MemTrace.Analyzers.Paths.Domain;
 using MemTrace.Analyzers.Paths.Ir;
 
@@ -84,7 +83,7 @@ internal readonly struct FirstRead(PathRun path, Symbol parent, Field field)
         var isFree = _content.Unread != Unread.Default && !isPreset && !DescribesCopies && !WasTestedBefore;
 
         // An input can be on either side of any constant, except for one such as DateTime.MaxValue.
-        var isExtreme = isPreset && MemberNames.LastPart(_field.Name) is "MinValue" or "MaxValue";
+        var isExtreme = isPreset && _field.Name.Split('.')[^1] is "MinValue" or "MaxValue";
         return DoubtOfParent is not null || isFree
             ? DoubtOfParent
             : new(
