@@ -28,10 +28,6 @@ internal static class SymbolFacts
     public static bool IsCancellationToken(this ITypeSymbol type) =>
         type.Name == nameof(CancellationToken) && IsSystem(type);
 
-    /// <summary>The members of a type, of its base classes and of its interfaces.</summary>
-    public static IEnumerable<ISymbol> AllMembers(this ITypeSymbol type) =>
-        type.SelfAndBases().SelectMany(part => part.GetMembers());
-
     /// <summary>The instance methods that run for an object of the type, inherited ones included.</summary>
     public static IEnumerable<IMethodSymbol> InstanceMethods(this INamedTypeSymbol type) =>
         type.SelfAndBases()

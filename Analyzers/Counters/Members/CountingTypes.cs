@@ -20,7 +20,7 @@ internal static class CountingTypes
             .Where(member => member is IFieldSymbol && CounterHelper.In(member, context) is not null);
         if (!context.Contracts.AmountNames.Any(name => context.NamesAround(type).Mentioning(name).Any()))
             return helpers;
-        var members = type.AllMembers().ToList();
+        var members = type.MembersWithInherited().ToList();
         return members
             .Where(member =>
                 member is IPropertySymbol or IFieldSymbol { AssociatedSymbol: null }

@@ -12,7 +12,7 @@ internal enum OpCode
     /// <summary>A value that the caller or the environment chooses freely. Data: <see cref="InputRole"/>.</summary>
     Input,
 
-    /// <summary>(operands). A value that the analysis cannot compute. Data: the reason.</summary>
+    /// <summary>A value that the analysis cannot compute. Data: the reason.</summary>
     Unknown,
 
     Add,
@@ -46,7 +46,7 @@ internal enum OpCode
     /// <summary>An object whose fields have their default values.</summary>
     New,
 
-    /// <summary>(object). A shallow copy. Data: true for a <c>with</c> expression.</summary>
+    /// <summary>(object). A shallow copy. Data: <see cref="CloneKind"/>.</summary>
     Clone,
 
     /// <summary>The object that holds all static fields. Data: true if they still have their default values.</summary>
@@ -142,7 +142,7 @@ internal enum OpCode
     /// <summary>(element) A full channel drops it.</summary>
     Overflow,
 
-    /// <summary>(amount, reservation) A trace reserves so many bytes. The reservation is null if the trace refuses. Data: true if the code ignores that.</summary>
+    /// <summary>(amount, reservation) A trace reserves so many bytes. The reservation is null if the trace refuses.</summary>
     Reserve,
 
     /// <summary>(new owner, values). Gives the owner as a copy if it takes over one of the values. Data: <see cref="Acquisition"/>.</summary>

@@ -122,7 +122,7 @@ internal sealed class OwnerLives
     private bool MayChangeState(IMethodSymbol method)
     {
         var callee = _context.Callees.Of(method, method);
-        var fields = _type.AllMembers().OfType<IFieldSymbol>().Select(field => _context.Fields.Of(field));
+        var fields = _type.MembersWithInherited().OfType<IFieldSymbol>().Select(field => _context.Fields.Of(field));
         return !SymbolFacts.Same(method.ContainingType, _type)
             || callee.MayUseItsObject
             || fields.Where(CanChange).Any(callee.MayAccess);
