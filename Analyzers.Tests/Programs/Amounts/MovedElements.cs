@@ -577,6 +577,101 @@ namespace NextClassTakesOverTheCount.Correct
     }
 }
 
+namespace ReaderCountsWhatItReturns.Correct
+{
+    public sealed class Reader(MemoryTrace trace, int length)
+    {
+        public byte[] Read()
+        {
+            trace.Add(length);
+            return new byte[length];
+        }
+    }
+
+    public sealed class Window(Reader reader, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _ready = new();
+
+        public void Load() => _ready.Enqueue(reader.Read()); // MT5001
+
+        public void Drop() => trace.Subtract(_ready.Dequeue().Length);
+    }
+}
+
+namespace ReaderCountsWhatItReturns.Faulty
+{
+    public sealed class Reader(MemoryTrace trace, int length)
+    {
+        public byte[] Read()
+        {
+            trace.Add(length);
+            var item = new byte[length];
+            trace.Subtract(length);
+            return item;
+        }
+    }
+
+    public sealed class Window(Reader reader, MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _ready = new();
+
+        public void Load() => _ready.Enqueue(reader.Read()); // MT2008
+
+        public void Drop() => trace.Subtract(_ready.Dequeue().Length);
+    }
+}
+
+namespace CallerSubtractsWhatItTakes.Correct
+{
+    public sealed class Outbox(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _ready = new();
+
+        public void Add(byte[] item)
+        {
+            _ready.Enqueue(item);
+            trace.Add(item.Length);
+        }
+
+        public void Drop() => trace.Subtract(_ready.Dequeue().Length);
+
+        public byte[] Take() => _ready.Dequeue(); // MT5001
+    }
+
+    public sealed class Wire(Outbox outbox, MemoryTrace trace)
+    {
+        public void Send() => trace.Subtract(outbox.Take().Length);
+    }
+}
+
+namespace CallerSubtractsWhatItTakes.Faulty
+{
+    public sealed class Outbox(MemoryTrace trace)
+    {
+        private readonly Queue<byte[]> _ready = new();
+
+        public void Add(byte[] item)
+        {
+            _ready.Enqueue(item);
+            trace.Add(item.Length);
+        }
+
+        public void Drop() => trace.Subtract(_ready.Dequeue().Length);
+
+        public byte[] Take() => _ready.Dequeue(); // MT2008
+    }
+
+    public sealed class Wire(Outbox outbox, MemoryTrace trace)
+    {
+        public void Send()
+        {
+            var item = outbox.Take();
+            trace.Add(item.Length);
+            trace.Subtract(item.Length);
+        }
+    }
+}
+
 namespace ElementIsMarkedBeforeItsRemoval.Correct
 {
     public sealed record Part(byte[] Data, bool IsBusy)

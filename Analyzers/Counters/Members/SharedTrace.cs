@@ -23,18 +23,37 @@ internal sealed class SharedTrace(CounterUsers users, LoweringContext context)
             : mismatch;
 
     private bool MayMove(Mismatch mismatch, IMethodSymbol member) =>
-        mismatch switch
+        mismatch.Uncounted switch
         {
-            { Uncounted: ChangeKind.Inserted, IsOfArgument: true } => OnlySubtracts(users)
-                && UsersAround(member.SelfAndOverridden().SelectMany(called => context.Index.CallersOf(called).Members))
-                    .Any(other => other.AddsToTrace()),
-            { Uncounted: ChangeKind.Removed or ChangeKind.Cleared } => context.Callees.TryLower(member) is { } code
-                && UsersAround(new MemberCode(code).Callees.Where(callee => !callee.Parameters.IsEmpty))
-                    .Any(OnlySubtracts),
+            ChangeKind.Inserted => IsAddedByCallee(member) || (mismatch.IsOfArgument && IsAddedByCaller(member)),
+            ChangeKind.Removed or ChangeKind.Cleared => IsSubtractedByCallee(member) || IsSubtractedByCaller(member),
             _ => false,
         };
 
+    private bool IsAddedByCallee(IMethodSymbol member) => UsersAround(CalleesOf(member).Where(HasResult)).Any(OnlyAdds);
+
+    private bool IsAddedByCaller(IMethodSymbol member) =>
+        OnlySubtracts(users) && UsersAround(CallersOf(member)).Any(other => other.AddsToTrace());
+
+    private bool IsSubtractedByCallee(IMethodSymbol member) =>
+        UsersAround(CalleesOf(member).Where(callee => !callee.Parameters.IsEmpty)).Any(OnlySubtracts);
+
+    private bool IsSubtractedByCaller(IMethodSymbol member) =>
+        HasResult(member) && UsersAround(CallersOf(member)).Any(OnlySubtracts);
+
+    private static bool HasResult(IMethodSymbol method) =>
+        !method.ReturnsVoid || method.Parameters.Any(parameter => parameter.RefKind == RefKind.Out);
+
+    private static bool OnlyAdds(CounterUsers code) =>
+        code.AddsToTrace() && !code.SubtractsFromTrace() && !code.OnlyTakesLeases();
+
     private static bool OnlySubtracts(CounterUsers code) => code.SubtractsFromTrace() && !code.AddsToTrace();
+
+    private IEnumerable<IMethodSymbol> CallersOf(IMethodSymbol member) =>
+        member.SelfAndOverridden().SelectMany(called => context.Index.CallersOf(called).Members);
+
+    private HashSet<IMethodSymbol> CalleesOf(IMethodSymbol member) =>
+        context.Callees.TryLower(member) is { } code ? new MemberCode(code).Callees : [];
 
     /// <summary>The code that uses a trace of the same type, in the other classes that have these members.</summary>
     private IEnumerable<CounterUsers> UsersAround(IEnumerable<IMethodSymbol> members) =>
