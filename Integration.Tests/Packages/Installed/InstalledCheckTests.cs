@@ -85,14 +85,14 @@ public sealed class InstalledCheckTests(InstalledTool tool, CheckedSetups setups
     [Fact]
     public async Task A_project_stands_for_those_that_it_references_unless_it_is_selected_by_name()
     {
-        tool.WriteProject("Layers/Core");
-        tool.Write("Layers/Core/Cache.cs", CacheSources.PageCache + CacheSources.Sender);
-        tool.Write("Layers/Core/MemTrace.Annotations.txt", "LendsMemory ; PageCache.Get");
-        tool.WriteProject("Layers/Web", items: """<ProjectReference Include="../Core/Core.csproj" />""");
-        tool.Write("Layers/Web/Home.cs", "class Home;");
+        tool.WriteProject("Tiers/Core");
+        tool.Write("Tiers/Core/Cache.cs", CacheSources.PageCache + CacheSources.Sender);
+        tool.Write("Tiers/Core/MemTrace.Annotations.txt", "LendsMemory ; PageCache.Get");
+        tool.WriteProject("Tiers/Web", items: """<ProjectReference Include="../Core/Core.csproj" />""");
+        tool.Write("Tiers/Web/Home.cs", "class Home;");
 
-        var whole = await tool.MemTraceAsync(1, "check", "Layers/Web/Web.csproj");
-        var alone = await tool.MemTraceAsync(0, "check", "Layers/Web/Web.csproj", "--project", "Web", "--no-restore");
+        var whole = await tool.MemTraceAsync(1, "check", "Tiers/Web/Web.csproj");
+        var alone = await tool.MemTraceAsync(0, "check", "Tiers/Web/Web.csproj", "--project", "Web", "--no-restore");
 
         Assert.Matches(@"(?m)^\.\./Core/Cache.cs\(\d+,\d+\): warning MT1010", whole);
         Assert.Contains("Checked 2 of 2 projects.", whole);
